@@ -1,9 +1,6 @@
 #pragma once
-// Shows `review` for a settings file, and `replay` for logs. They run as a child process, because they fork.
-// It also shows the advice for a cluster of the builder.
-
-#include <QProcess>
-#include <QTemporaryDir>
+// Shows the answer for settings files, for logs, or for a cluster of the builder, below the form of its
+// fields.
 
 #include <functional>
 #include <map>
@@ -12,12 +9,12 @@
 #include <vector>
 
 #include "gui/builder/latest_task.hpp"
-#include "gui/model/catalogue/studies.hpp"
-#include "gui/model/edit/cluster_form.hpp"
+#include "gui/model/catalogue/cluster_answer.hpp"
 #include "gui/pane.hpp"
 
 class QBoxLayout;
 class QComboBox;
+class QLineEdit;
 class QPushButton;
 class QScrollArea;
 class QSpinBox;
@@ -51,31 +48,27 @@ class ClusterView final : public Pane {
  private:
   void lay_out();
   void add_field(QBoxLayout& row, const Text& name, QWidget* field);
-  /// Each adds a control whose value goes to a flag of the command.
-  void add_text(QBoxLayout& row, const Text& name, const std::string& flag, const QString& example);
-  void add_switch(QBoxLayout& row, const Text& name, const std::string& flag, const std::string& value = {});
+  void add_text(QBoxLayout& row, const ClusterField& field);
+  void add_switch(QBoxLayout& row, const ClusterField& field);
   QPushButton* add_button(QBoxLayout& row, const Text& name, const std::function<void()>& pressed);
-  /// Nothing removes the flag.
-  void set_flag(const std::string& flag, const std::optional<std::string>& value);
+  /// Nothing empties the field.
+  void set_field(config::Field field, const std::optional<std::string>& value);
 
   void start();
-  void stop();
-  void start_command();
-  void start_study();
-  void take_output();
-  void take_answer(Json answer, const QString& messages);
+  void take_answer(ClusterAnswer answer);
   void show_message(const QString& text);
   void show_page();
   std::pair<QColor, QFont> look() const {
     return {desk().theme().colour(Paint::surface), desk().theme().font(17)};
   }
-  void watch(const Json& run) const;
+  void watch(const inquiry::ShownRun& run) const;
   void save();
 
   std::vector<std::string> paths_;
-  bool is_review_, is_busy_ = false;
+  bool is_replay_ = false, is_busy_ = false;
   Language language_;
-  builder::ClusterFlags flags_;
+  std::map<config::Field, std::string> typed_;
+  std::map<config::Field, QLineEdit*> edits_;
   std::vector<ClusterField> fields_;
   /// Only without paths.
   Json tree_;
@@ -89,13 +82,11 @@ class ClusterView final : public Pane {
   QWidget* actions_;
   /// A new page would lose the position of its scroll bar, so only another look replaces it.
   std::pair<QColor, QFont> shown_look_;
-  QTemporaryDir folder_;
-  QProcess process_;
-  Json answer_ = Json::object();
-  builder::LatestTask study_;
+  ClusterAnswer answer_;
+  builder::LatestTask task_;
 };
 
-/// Whether the path is a settings file, a log, or a folder with a log.
+/// Whether the path is a settings file or a log, or a folder with either that is no course.
 bool is_cluster_path(const std::string& path);
 
 }  // namespace netsplit::gui

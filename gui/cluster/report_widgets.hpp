@@ -1,5 +1,5 @@
 #pragma once
-// Shows the key `page` of `review --json` or `replay --json`.
+// Shows the panels of an inquiry. `review --json` and `replay --json` have them as the key `page`.
 //
 // A page has a `verdict`, `notes`, `fields`, `cards` and `folds`. A card is a row of panels, and a fold is a
 // panel that opens. A panel has a `title`, and any of `lines` to copy, `steps`, `entries`, `bars`, `lanes`,

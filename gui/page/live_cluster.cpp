@@ -2,9 +2,7 @@
 
 #include <boost/algorithm/hex.hpp>
 #include <cctype>
-#include <filesystem>
 
-#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/search/processes.hpp"
 #include "sim/clusters/advice/wording.hpp"
@@ -44,18 +42,6 @@ advice::Page page_so_far(const advice::Advice& advice, Language language) {
   return page;
 }
 
-/// The files of a folder take its place if all of them are settings.
-std::vector<std::string> settings_among(const std::vector<std::string>& paths) {
-  std::vector<std::string> files;
-  for (const std::string& path : paths) {
-    if (!std::filesystem::is_directory(path)) files.push_back(path);
-    else
-      for (const auto& entry : std::filesystem::recursive_directory_iterator(path))
-        if (entry.is_regular_file()) files.push_back(entry.path().string());
-  }
-  return std::ranges::all_of(files, config::is_settings_file) ? files : std::vector<std::string>{};
-}
-
 /// The answer for a scenario or a student's sheet, which other pages open. Null for any other file.
 Json for_other_page(const std::string& path) {
   Problems ignored;
@@ -76,11 +62,7 @@ std::string run_address(const std::string& scenario, const Overrides& overrides)
 }
 
 LiveCluster::LiveCluster(std::function<void(double)> progress)
-    : progress_(std::move(progress)), registry_(registry_with({})) {
-  options_.progress = [this](std::uint64_t runs) {
-    if (progress_) progress_(static_cast<double>(runs));
-  };
-}
+    : progress_(std::move(progress)), registry_(registry_with({})) {}
 
 Json LiveCluster::answer(Json question) try {
   language_ = question["language"] == Json("es") ? Language::spanish : Language::english;
@@ -88,22 +70,21 @@ Json LiveCluster::answer(Json question) try {
   if (step == "read") return read(question);
   if (step == "begin") return begin(question["flags"]);
   if (step == "conclude") return conclude();
-  if (!pending_.search) return {{"orders", 0}};
+  advice::Search* const search = inquiry_ ? inquiry_->search() : nullptr;
+  if (search == nullptr) return {{"orders", 0}};
   if (step == "next") {
-    orders_ = pending_.search->next();
+    orders_ = search->next();
     return {
         {"orders", orders_.size()},
-        {"html",
-         question["shows"] == Json(true) ? to_html(page_so_far(pending_.search->advice(), language_)) : ""}};
+        {"html", question["shows"] == Json(true) ? to_html(page_so_far(search->advice(), language_)) : ""}};
   }
   const auto order = static_cast<std::size_t>(question["order"].integer());
   if (step == "try")
-    return {{"result", boost::algorithm::hex(advice::result_bytes(pending_.search->run(orders_.at(order))))}};
+    return {{"result", boost::algorithm::hex(advice::result_bytes(search->run(orders_.at(order))))}};
   take(order, boost::algorithm::unhex(question["result"].text()));
   return Json::object();
 } catch (const BadInput& error) {
-  return {{"refusal", with_field_names(warnings_.to_text(language_) + error.problems().to_text(language_),
-                                       fields_, language_)}};
+  return {{"refusal", warnings_.to_text(language_) + error.problems().to_text(language_)}};
 }
 
 Json LiveCluster::read(Json& question) {
@@ -113,114 +94,65 @@ Json LiveCluster::read(Json& question) {
     for (const Json& path : list->items()) paths.push_back(path.text() == "-" ? "./-" : path.text());
     if (Json other = paths.size() == 1 ? for_other_page(paths.front()) : Json(); !other.is_null())
       return other;
-    if (const std::vector<std::string> files = settings_among(paths); !files.empty())
-      settings_ = config::read_settings({.paths = files, .reads_databases = true});
-    else logs_ = logs::find_log_files(paths);
+    input_ = inquiry::read_input(inquiry::job_for(paths), paths, {.paths = {}, .names = form_names()});
   } else if (const Json* const values = question.find("values")) {
-    settings_ = config::settings_from_values(*values);
+    input_ = {inquiry::Job::review, config::settings_from_values(*values)};
   } else {
-    system_ = advice::system_called(question["system"].text());
+    system_ = advice::system_called(question["system"].text(), form_names());
   }
-  if (settings_) {
-    config::require_supported(*settings_);
-    warnings_ = settings_->warnings;
-    answer.add("values", config::modelled_values(*settings_));
+  warnings_ = input_.warnings();
+  if (input_.settings && input_.job == inquiry::Job::review) {
+    // A link would lose the key that is not modelled.
+    config::require_supported(*input_.settings);
+    answer.add("values", config::modelled_values(*input_.settings));
   }
-  const ClusterInput described =
-      std::ranges::count(advice::kDatabases, system_) > 0 ? ClusterInput::database : ClusterInput::akka;
-  fields_ = cluster_fields(logs_ ? ClusterInput::logs : settings_ ? input_of(settings_->product) : described);
-  for (const ClusterField& field : fields_)
-    answer["fields"].push({{"flag", field.flag},
-                           {"label", Json::array({field.label.en, field.label.es})},
-                           {"value", field.value},
-                           {"isSwitch", field.is_switch}});
+  fields_ = cluster_fields(input_, system_);
+  for (const ClusterField& one : fields_)
+    answer["fields"].push({{"flag", key_of(one.field)},
+                           {"label", Json::array({one.label.en, one.label.es})},
+                           {"value", one.value},
+                           {"isSwitch", one.is_switch}});
   return answer;
 }
 
 Json LiveCluster::begin(Json& flags) {
-  constexpr Text kMemberCount{"write a whole number of at most {}",
-                              "escriba un número entero no mayor que {}"};
-  advice::ClusterRequest request;
-  for (const ClusterField& field : fields_)
-    if (const Json& typed = flags[field.flag]; typed.is_string())
-      request.flags.emplace_back(
-          field.flag, typed.text() + (field.is_time && parse_number<unsigned>(typed.text()) ? "s" : ""));
-  if (logs_) {
-    const auto nodes = parse_number<std::size_t>(request.value("nodes").value_or("0"));
-    if (!nodes || nodes > clusters::kMostModelled)
-      throw BadInput("--nodes", say(kMemberCount, clusters::kMostModelled));
-    replay_request_ = {.nodes = *nodes,
-                       .is_excerpt = request.value("excerpt").has_value(),
-                       .from = request.value("from").value_or(""),
-                       .ended = request.value("ended").value_or("")};
-    return Json::object();
-  }
-  if (!request.value("nodes") && !(settings_ && settings_->servers))
-    return {{"asks", kAskMembers.in(language_)}};
-  options_.has_lease =
-      std::erase_if(request.flags, [](const auto& flag) { return flag.first == "lease"; }) > 0;
-  if (!settings_) request.flags.emplace_back("system", system_);
-  if (settings_) pending_ = review::begin_review(*settings_, request, {}, registry_, options_);
-  else begin_comparison(request);
+  advice::TypedFields typed;
+  for (const ClusterField& one : fields_)
+    if (const Json& text = flags[std::string(key_of(one.field))]; text.is_string())
+      typed.emplace_back(one.field, text.text());
+  if (input_.job == inquiry::Job::compare) typed.emplace_back(config::Field::system, system_);
+  const inquiry::Request request = read_request(input_.job, typed, form_names());
+  if (lacks_size(input_, request)) return {{"asks", kAskMembers.in(language_)}};
+  const auto go_on = [this](std::uint64_t runs) {
+    if (progress_) progress_(static_cast<double>(runs));
+    return true;
+  };
+  const auto warn = [this](const Problems& more) { warnings_.add(more); };
+  inquiry_.emplace(input_, request, registry_, inquiry::Means{.go_on = go_on, .warn = warn});
   return Json::object();
-}
-
-void LiveCluster::begin_comparison(const advice::ClusterRequest& request) {
-  batch::Plan plan;
-  advice::add_study(advice::campaign_for(request, advice::read_cluster(request), {}), {}, plan);
-  Problems problems;
-  prepared_ = batch::prepare(std::move(plan), registry_, problems);
-  auto study = prepared_ ? advice::study_of(prepared_->plan) : std::nullopt;
-  if (!prepared_ || !study) throw BadInput(std::move(problems));
-  study->has_lease = options_.has_lease;
-  pending_.search = std::make_shared<advice::Search>(*study, *prepared_, registry_, advice::SearchOptions{});
 }
 
 void LiveCluster::take(std::size_t order, const std::string& result) {
   const advice::RunResult taken = advice::result_in(result, orders_.at(order));
-  if (!taken.has_finished()) throw BadInput("compare", say(advice::kUnfinishedRuns));
-  pending_.search->take(order, taken);
-}
-
-void LiveCluster::replay() {
-  const logs::LogFiles& files = logs_.value();
-  if (!files.settings.empty())
-    warnings_ = replay_request_.settings.emplace(config::read_settings({files.settings})).warnings;
-  logs::Logs lines = logs::read_logs(files.logs, warnings_, [](std::uint64_t) {});
-  incident::check_logs(lines, files, replay_request_);
-  incident::Runner runner(registry_, options_.progress);
-  replay_ = incident::replay(std::move(lines), replay_request_, runner);
+  if (!taken.has_finished()) throw BadInput("", say(advice::kUnfinishedRuns));
+  inquiry_.value().search()->take(order, taken);
 }
 
 Json LiveCluster::conclude() {
-  if (logs_ && !replay_) replay();
-  if (pending_.finish && !review_) review_ = pending_.finish();
-  Json runs = Json::array();
-  std::string html, file;
-  if (replay_) {
-    file = html = to_html(page_of(*replay_, replay_request_, language_));
-    for (const incident::Explanation& one : replay_->explanations.all)
-      runs.push({{"says", one.text.in(language_)}, {"text", to_pretty_json(one.scenario)}});
-  } else if (review_ || prepared_) {
-    advice::Page page = review_ ? page_of(*review_, "./netsplit", language_)
-                                : page_of(pending_.search->advice(), *prepared_, "./netsplit", language_);
-    file = to_html(page);
-    page.watch.clear();
-    for (advice::Page::MatrixGroup& group : page.matrix)
-      for (advice::Page::MatrixRow& row : group.rows)
-        for (advice::Page::MatrixCell& cell : row.cells)
-          if (!cell.scenario.empty()) cell.link = run_address(cell.scenario, cell.overrides);
-    html = to_html(page);
-    // These risks have no cell.
-    for (const review::Risk& risk : review_ ? review_->risks : std::vector<review::Risk>{})
-      if (risk.is_hunted || page.matrix.empty())
-        runs.push(
-            {{"says", risk.title.in(language_)}, {"address", run_address(risk.scenario, risk.overrides)}});
-  }
-  return {{"html", with_field_names(html, fields_, language_)},
-          {"file", file},
+  inquiry::Inquiry& asked = inquiry_.value();
+  asked.finish();
+  Json runs = Json::array(), assumed = Json::object();
+  for (const inquiry::ShownRun& run : asked.runs(language_))
+    if (run.scenario.empty()) runs.push({{"says", run.says}, {"text", to_pretty_json(run.tree)}});
+    else if (!run.has_cell)
+      runs.push({{"says", run.says}, {"address", run_address(run.scenario, run.overrides)}});
+  for (const auto& [field, value] : asked.assumed_values(language_))
+    assumed.add(std::string(key_of(field)), format(language_, kAssumedInField, value));
+  return {{"html", asked.html({.language = language_, .form = fields_in(fields_), .link_to = run_address})},
+          {"file", asked.html({language_})},
           {"warnings", warnings_.to_text(language_)},
-          {"runs", runs}};
+          {"runs", runs},
+          {"assumed", assumed}};
 }
 
 }  // namespace netsplit::gui

@@ -6,8 +6,6 @@
 #include <memory>
 
 #include "gui/model/edit/cluster_form.hpp"
-#include "sim/clusters/incident/page/page.hpp"
-#include "sim/clusters/review/examination.hpp"
 
 namespace netsplit::gui {
 
@@ -24,7 +22,8 @@ class LiveCluster {
   /// - next: {"orders"} is the number of runs to make now. With {"shows": true}, {"html"} has the matrix so
   /// far.
   /// - try: {"order"} gives {"result"}. take: {"order", "result"}.
-  /// - conclude: {"html", "warnings"}, and the {"runs"} that fit logs. It can be repeated.
+  /// - conclude: {"html", "file", "warnings"}, the {"runs"} without a cell, and the values that were
+  /// {"assumed"} for empty fields. It can be repeated.
   ///
   /// Any answer can be a {"refusal"}.
   Json answer(Json question);
@@ -32,10 +31,8 @@ class LiveCluster {
  private:
   Json read(Json& question);
   Json begin(Json& flags);
-  void begin_comparison(const advice::ClusterRequest& request);
   void take(std::size_t order, const std::string& result);
   Json conclude();
-  void replay();
 
   std::function<void(double)> progress_;
   Registry registry_;
@@ -43,18 +40,11 @@ class LiveCluster {
   std::vector<ClusterField> fields_;
   Problems warnings_;
 
-  /// The input is one of these three.
+  inquiry::Input input_;
+  /// Only for a comparison.
   std::string system_;
-  std::optional<config::Settings> settings_;
-  std::optional<logs::LogFiles> logs_;
-
-  review::ReviewOptions options_;
-  incident::ReplayRequest replay_request_;
-  std::optional<batch::Prepared> prepared_;
-  review::PendingReview pending_;
+  std::optional<inquiry::Inquiry> inquiry_;
   std::vector<advice::RunOrder> orders_;
-  std::optional<review::Review> review_;
-  std::optional<incident::Replay> replay_;
 };
 
 /// The address at which the application plays a shipped or a generated scenario.

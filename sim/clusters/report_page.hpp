@@ -18,6 +18,8 @@ struct ReportField {
   std::string label, value;
   /// Names the assumption and its flag. Empty if the user or a file gave the value.
   std::string assumption{};
+  /// The key of the request's field that sets it.
+  std::string_view key{};
 };
 
 /// Each report has this near its start.

@@ -28,7 +28,6 @@ OTHER_MEANINGS = {
     ("gui/model/badges/state_badge_reads.cpp", "register"),
     ("gui/model/scene/card.cpp", "service"),  # a noun for a node
     ("gui/model/catalogue/studies.cpp", "lease"),  # the flag --lease, as are the next two
-    ("gui/model/edit/cluster_form.cpp", "lease"),
     ("gui/page/live_cluster.cpp", "lease"),
     ("gui/page/live_cluster.cpp", "orders"),  # the runs that a search orders
     ("sim/batch/prepare.cpp", "probe.outage"),  # a measure that the results files of 0.2.0 lack

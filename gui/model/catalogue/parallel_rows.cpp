@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "sim/base/say.hpp"
 #include "sim/batch/row.hpp"
 #include "sim/run/process/usable_cores.hpp"
 
@@ -55,25 +54,19 @@ bool make_rows(const batch::Prepared& prepared, const LoadedPrograms& programs, 
   return goes_on;
 }
 
-bool finish_search(advice::Search& search, const LoadedPrograms& programs,
-                   const std::function<bool()>& go_on) {
-  for (std::vector<advice::RunOrder> orders = search.next(); !orders.empty(); orders = search.next()) {
-    std::vector<advice::RunResult> results(orders.size());
+inquiry::Means on_threads(const LoadedPrograms& programs, const std::function<bool()>& go_on) {
+  const std::size_t threads = programs.empty() ? usable_cores() : 1;
+  const auto for_each = [threads, go_on](std::size_t count, const std::function<void(std::size_t)>& task) {
     std::atomic<std::size_t> next = 0;
     const auto work = [&] {
-      for (std::size_t o = next++; o < orders.size() && go_on(); o = next++)
-        results[o] = search.run(orders[o]);
+      for (std::size_t number = next++; number < count && go_on(); number = next++) task(number);
     };
-    std::vector<std::future<void>> workers(programs.empty() ? usable_cores() : 1);
+    std::vector<std::future<void>> workers(threads);
     for (std::future<void>& worker : workers) worker = std::async(std::launch::async, work);
     for (std::future<void>& worker : workers) worker.get();
-    if (!go_on()) return false;
-    for (std::size_t o = 0; o < orders.size(); ++o) {
-      if (!results[o].has_finished()) throw BadInput("compare", say(advice::kUnfinishedRuns));
-      search.take(o, results[o]);
-    }
-  }
-  return true;
+  };
+  const auto is_wanted = [go_on](std::uint64_t) { return go_on(); };
+  return {.on_threads = for_each, .go_on = is_wanted, .read_on = is_wanted};
 }
 
 }  // namespace netsplit::gui

@@ -5,7 +5,7 @@
 
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/store.hpp"
-#include "sim/clusters/advice/search/search.hpp"
+#include "sim/clusters/inquiry/inquiry.hpp"
 
 namespace netsplit::gui {
 
@@ -14,9 +14,7 @@ namespace netsplit::gui {
 bool make_rows(const batch::Prepared& prepared, const LoadedPrograms& programs, batch::Store& store,
                const std::function<bool(double)>& go_on);
 
-/// Makes the runs of a search in the same way. All threads call `go_on`. Throws BadInput if a run does not
-/// finish.
-bool finish_search(advice::Search& search, const LoadedPrograms& programs,
-                   const std::function<bool()>& go_on);
+/// Lets an inquiry make its runs in the same way. All threads call `go_on`, which must stay false once it is.
+inquiry::Means on_threads(const LoadedPrograms& programs, const std::function<bool()>& go_on);
 
 }  // namespace netsplit::gui

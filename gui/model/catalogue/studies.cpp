@@ -3,7 +3,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <map>
 #include <utility>
 #include <vector>
 
@@ -12,7 +11,6 @@
 #include "sim/batch/prepare.hpp"
 #include "sim/batch/store.hpp"
 #include "sim/clusters/advice/candidates.hpp"
-#include "sim/clusters/advice/page/page.hpp"
 #include "sim/clusters/advice/study_plan.hpp"
 
 namespace netsplit::gui::builder {
@@ -82,21 +80,17 @@ CarriedSettings carried_settings(const Json& tree, const Tier& members, const Js
 bool is_strategy(const Parameter& choice) { return choice.setting() == advice::kStrategyParameter; }
 
 batch::Plan usual_faults_plan(const Json& tree, const Tier& members, const Scenario& scenario,
-                              const ClusterFlags& flags) {
-  advice::ClusterRequest request{"", {{"nodes", fmt::format("{}", members.nodes.size())}}};
-  std::map<std::string, std::size_t> sizes;
-  std::vector<std::string> order;
+                              advice::ClusterRequest request) {
+  request.nodes = {members.nodes.size(), members.nodes.size()};
+  std::vector<advice::NamedCount> zones;
   for (const Group& group : scenario.groups) {
     if (!contains(members.nodes, group.first)) continue;
-    if (!sizes.contains(group.zone)) order.push_back(group.zone);
-    sizes[group.zone] += group.count;
+    auto zone = std::ranges::find(zones, group.zone, &advice::NamedCount::name);
+    if (zone == zones.end()) zone = zones.insert(zone, {group.zone});
+    zone->count += group.count;
   }
-  std::string zones;
-  for (const std::string& zone : order)
-    zones += fmt::format("{}{}={}", zones.empty() ? "" : ",", zone, sizes[zone]);
-  if (sizes.size() > 1 && !sizes.contains("")) request.flags.emplace_back("zones", zones);
-  for (const auto& [flag, value] : flags)
-    if (!value.empty()) request.flags.emplace_back(flag, value);
+  if (zones.size() > 1 && std::ranges::count(zones, "", &advice::NamedCount::name) == 0)
+    request.zones = zones;
   batch::Plan plan;
   advice::Campaign campaign = advice::campaign_for(request, advice::read_cluster(request), {});
   campaign.cluster.programs = scenario.programs;
@@ -106,33 +100,7 @@ batch::Plan usual_faults_plan(const Json& tree, const Tier& members, const Scena
     campaign.cluster.assumed.push_back(say(kNotCarried, fmt::to_string(fmt::join(carried.left_out, ", "))));
   advice::add_study(campaign, {}, plan);
   advice::add_present_settings(carried.sets, {}, plan);
-  if (auto study = advice::study_of(plan); study && flags.contains("lease")) {
-    study->has_lease = true;
-    plan.study = to_json(*study);
-  }
   return plan;
-}
-
-Json study_report(batch::Plan plan, const LoadedPrograms& programs, Language language,
-                  const std::function<bool()>& go_on) {
-  const Registry registry = registry_with(programs);
-  Problems problems;
-  const auto prepared = batch::prepare(std::move(plan), registry, problems);
-  const auto study = prepared ? advice::study_of(prepared->plan) : std::nullopt;
-  if (!prepared || !study) throw BadInput(std::move(problems));
-  advice::Search search(*study, *prepared, registry, {});
-  if (!finish_search(search, programs, go_on)) return {};
-  const advice::Page page = advice::page_of(search.advice(), *prepared, "./netsplit", language);
-  Json risks = Json::array();
-  for (const advice::Page::MatrixGroup& group : page.matrix)
-    for (const advice::Page::MatrixRow& row : group.rows)
-      if (const advice::Page::MatrixCell& own = row.cells.front(); own.rank >= advice::Rank::degraded)
-        risks.push({{"harm", own.ending},
-                    {"title", row.title},
-                    {"scenario", own.scenario},
-                    {"seed", own.overrides.seed.value_or(1)},
-                    {"set", own.overrides.sets}});
-  return {{"page", to_json(page)}, {"risks", risks}, {"html", to_html(page)}};
 }
 
 batch::Plan many_seeds_plan(Json tree, const Blueprint& blueprint) {

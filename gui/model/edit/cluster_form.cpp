@@ -1,55 +1,63 @@
 #include "gui/model/edit/cluster_form.hpp"
 
 #include <algorithm>
-#include <cctype>
-
-#include "sim/base/say.hpp"
 
 namespace netsplit::gui {
+namespace {
 
-std::vector<ClusterField> cluster_fields(ClusterInput input) {
-  const ClusterField members{"nodes", {"Members", "Miembros"}, "?"}, zones{"zones", {"Zones", "Zonas"}, "1"},
-      pause{"longest-pause", {"Longest pause", "Pausa más larga"}, "…s", false, true},
-      failover{"failover", {"Failover within", "Plazo de relevo"}, "…s", false, true};
-  switch (input) {
-    case ClusterInput::akka:
-      return {members,
-              zones,
-              pause,
-              failover,
-              {"lease", {"Lease service", "Servicio de lease"}, "", true},
-              {"discovery", {"Assume seed nodes", "Suponer nodos semilla"}, "seed-nodes", true}};
-    case ClusterInput::database:
-      return {members,
-              zones,
-              {"may-lose", {"May lose", "Pérdida admisible"}, "0s", false, true},
-              {"arbiter-zones", {"Zones of etcd or Sentinel", "Zonas de etcd o Sentinel"}, "1,2,…"},
-              failover};
-    case ClusterInput::erlang: return {members, pause};
-    case ClusterInput::logs: break;
-  }
-  return {members,
-          {"from", {"Incident after", "Incidente posterior a"}, "hh:mm"},
-          {"ended", {"The fault ended at", "Fin del fallo"}, "hh:mm:ss"},
-          {"excerpt", {"The logs may lack lines", "Pueden faltar líneas"}, "", true}};
+constexpr ClusterField kMembersField{config::Field::nodes, {"Members", "Miembros"}, "?"},
+    kZonesField{config::Field::zones, {"Zones", "Zonas"}, "1"},
+    kPauseField{config::Field::longest_pause, {"Longest pause", "Pausa más larga"}, "…s"},
+    kFailoverField{config::Field::failover, {"Failover within", "Plazo de relevo"}, "…s"};
+
+constexpr ClusterField kAkkaForm[] = {
+    kMembersField,
+    kZonesField,
+    kPauseField,
+    kFailoverField,
+    {config::Field::lease, {"Lease service", "Servicio de concesiones"}, "", true},
+    {config::Field::discovery, {"Assume seed nodes", "Suponer nodos semilla"}, "seed-nodes", true}};
+constexpr ClusterField kDatabaseForm[] = {
+    kMembersField,
+    kZonesField,
+    {config::Field::may_lose, {"May lose", "Pérdida admisible"}, "0s"},
+    {config::Field::arbiter_zones, {"Zones of etcd or Sentinel", "Zonas de etcd o Sentinel"}, "1,2,…"},
+    kFailoverField};
+constexpr ClusterField kErlangForm[] = {kMembersField, kPauseField};
+constexpr ClusterField kLogsForm[] = {
+    kMembersField,
+    {config::Field::from, {"Incident after", "Incidente posterior a"}, "hh:mm"},
+    {config::Field::ended, {"The fault ended at", "Fin del fallo"}, "hh:mm:ss"},
+    {config::Field::excerpt, {"The logs may lack lines", "Pueden faltar líneas"}, "", true}};
+
+std::span<const ClusterField> form_for(const inquiry::Input& input, const std::string& system) {
+  if (input.job == inquiry::Job::replay) return kLogsForm;
+  if (input.settings && input.settings->product.is_erlang()) return kErlangForm;
+  if (input.settings ? input.settings->product.is_database()
+                     : std::ranges::count(advice::kDatabases, system) > 0)
+    return kDatabaseForm;
+  return kAkkaForm;
 }
 
-std::string with_field_names(std::string text, std::span<const ClusterField> fields, Language language) {
-  constexpr Text kQuotedField{"“{}”", "«{}»"};
-  const auto joins = [](char c, std::string_view signs) {
-    return std::isalnum(static_cast<unsigned char>(c)) != 0 || signs.find(c) != std::string_view::npos;
-  };
-  for (const ClusterField& field : fields) {
-    const std::string flag = "--" + field.flag;
-    for (std::size_t at = text.find(flag); at != std::string::npos; at = text.find(flag, at + 1)) {
-      if ((at > 0 && joins(text[at - 1], "_/.-")) || joins(text[at + flag.size()], "_-")) continue;
-      constexpr std::string_view kOperand = " TIME";
-      const bool has_operand = std::string_view(text).substr(at + flag.size()).starts_with(kOperand);
-      text.replace(at, flag.size() + (has_operand ? kOperand.size() : 0),
-                   format(language, kQuotedField, field.label));
-    }
-  }
-  return text;
+}  // namespace
+
+std::vector<ClusterField> cluster_fields(const inquiry::Input& input, const std::string& system) {
+  const std::span<const ClusterField> form = form_for(input, system);
+  return {form.begin(), form.end()};
+}
+
+config::FieldNames form_names() {
+  std::map<config::Field, Text> labels;
+  for (const auto form :
+       std::initializer_list<std::span<const ClusterField>>{kAkkaForm, kDatabaseForm, kLogsForm})
+    for (const ClusterField& one : form) labels[one.field] = one.label;
+  return config::FieldNames(std::move(labels));
+}
+
+std::vector<config::Field> fields_in(std::span<const ClusterField> form) {
+  std::vector<config::Field> fields;
+  for (const ClusterField& one : form) fields.push_back(one.field);
+  return fields;
 }
 
 }  // namespace netsplit::gui

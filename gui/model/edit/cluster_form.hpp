@@ -1,41 +1,32 @@
 #pragma once
-// The fields above the report on a cluster, in the window and in a browser. Each stands for a flag.
+// The fields above the report on a cluster, in the window and in a browser.
 
-#include <cstdint>
 #include <span>
 #include <string>
 #include <vector>
 
-#include "sim/base/text.hpp"
-#include "sim/clusters/config/product.hpp"
+#include "sim/clusters/inquiry/inquiry.hpp"
 
 namespace netsplit::gui {
 
 struct ClusterField {
-  /// Without its dashes.
-  std::string flag;
+  config::Field field;
   Text label;
-  /// An example, or the value that a switch gives its flag.
-  std::string value;
+  /// An example, or the value that a switch gives its field.
+  std::string_view value;
   bool is_switch = false;
-  /// A number without a unit means seconds.
-  bool is_time = false;
 };
 
-enum class ClusterInput : std::uint8_t { akka, database, erlang, logs };
-inline ClusterInput input_of(const config::Product& product) {
-  return product.is_database() ? ClusterInput::database
-         : product.is_erlang() ? ClusterInput::erlang
-                               : ClusterInput::akka;
-}
-
-/// The first one is the number of members.
-std::vector<ClusterField> cluster_fields(ClusterInput input);
-/// Replaces the flags in a text with the labels of their fields.
-std::string with_field_names(std::string text, std::span<const ClusterField> fields, Language language);
+/// The first one is the number of members. `system` is that of a comparison.
+std::vector<ClusterField> cluster_fields(const inquiry::Input& input, const std::string& system = {});
+/// The labels of all forms.
+config::FieldNames form_names();
+std::vector<config::Field> fields_in(std::span<const ClusterField> form);
 
 inline constexpr Text kAskMembers{
     "How many members does your cluster have? Type the number beside Members, and press Enter.\n\nThe risks depend on it, and a settings file does not give it.",
     "¿Cuántos miembros tiene su clúster? Escriba el número en Miembros y pulse Intro.\n\nLos riesgos dependen de ese dato, que no figura en un archivo de ajustes."};
+/// An empty field shows the value that the runs had.
+inline constexpr Text kAssumedInField{"{} (assumed)", "{} (supuesto)"};
 
 }  // namespace netsplit::gui

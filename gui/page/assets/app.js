@@ -56,10 +56,11 @@ function finish(message) {
 
 /** @param {Crew} crew */
 async function conclude(crew) {
-  const { html, file, warnings, runs } = await (await crew.first)({ step: "conclude" });
+  const { html, file, warnings, runs, assumed } = await (await crew.first)({ step: "conclude" });
   const links = await Promise.all(runs.map(async ({ says, address, text: scenario }) =>
     Object.assign(made("a", "", "▶ " + says), { href: inLanguage(address ?? (await addressOf(scenario))), target: "_blank" })));
   showReport(html);
+  for (const { flag, value } of app.fields) element("fields").elements[flag].placeholder = assumed[flag] ?? value;
   if (links.length) {
     const list = made("section", "card runs");
     list.append(made("h2", "", text("watch")), ...links);

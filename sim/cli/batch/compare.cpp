@@ -20,8 +20,8 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/clusters/advice/search/processes.hpp"
 #include "sim/clusters/advice/subject.hpp"
+#include "sim/clusters/inquiry/inquiry.hpp"
 #include "sim/run/version.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -75,16 +75,21 @@ std::optional<advice::Advice> search_with_progress(const batch::Prepared& prepar
   advice::SearchOptions options;
   if (store.runs().empty()) options.keeps_rows = arguments.has("--out");
   else options.grid = advice::stored_grid(study, prepared, store);
-  advice::Search search(std::move(study), prepared, registry, options);
   const Interrupts interrupts;
   ProgressBar bar(terminal, arguments.has("--quiet"));
   const auto go_on = [&](std::uint64_t runs) {
     bar.show_line(format(terminal.language, kSearching, runs));
     return Interrupts::signal() == 0;
   };
-  if (!advice::run_search(search, jobs_of(arguments), go_on)) return {};
-  if (options.keeps_rows) store.write(search.plan_rows());
-  return search.advice();
+  inquiry::Inquiry asked(prepared, std::move(study), options, registry,
+                         {.jobs = jobs_of(arguments), .go_on = go_on});
+  try {
+    if (!asked.finish()) return {};
+  } catch (const BadInput&) {
+    return {};
+  }
+  if (options.keeps_rows) store.write(asked.search()->plan_rows());
+  return asked.search()->advice();
 }
 
 /// Returns the metrics among `keys` that the plan does not measure by default.
@@ -209,7 +214,9 @@ std::string again(const Arguments& arguments, const Terminal& terminal, const st
   if (path.empty()) {
     for (const std::string& word : arguments.words()) line += " " + shell_file(word);
     add({"--members"});
-    for (const std::string_view flag : advice::kClusterFlags) add({fmt::format("--{}", flag)});
+    for (const auto& [field, value] :
+         typed_fields(arguments, config::Field::nodes, advice::kLastScenarioField))
+      line += fmt::format(" --{} {}", key_of(field), shell_word(value));
     if (arguments.has("--exhaustive")) line += " --exhaustive";
     add({"--splits", "--over", "--strategies", "--seeds", "--set", "--variant", "--plan", "--max-events",
          "--config", "--product"});

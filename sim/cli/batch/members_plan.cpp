@@ -70,6 +70,10 @@ std::vector<std::string> fixed_split_names(const advice::Cluster& cluster) {
   return names;
 }
 
+advice::TypedFields scenario_fields(const Arguments& arguments) {
+  return typed_fields(arguments, config::Field::nodes, advice::kLastScenarioField);
+}
+
 bool continues_former_batch(const Arguments& arguments) {
   const auto output = arguments.value("--output");
   return output && !arguments.has("--force") && !arguments.has("--renew") &&
@@ -110,20 +114,24 @@ std::string what_of(const clusters::UsualSplit& split) {
 
 }  // namespace
 
-advice::ClusterRequest cluster_request(const Arguments& arguments) {
-  advice::ClusterRequest request{arguments.value("--members").value_or(""), {}};
-  for (const std::string_view flag : advice::kClusterFlags)
-    for (const std::string& value : arguments.values(fmt::format("--{}", flag)))
-      request.flags.emplace_back(flag, value);
-  return request;
+advice::TypedFields typed_fields(const Arguments& arguments, config::Field first, config::Field last) {
+  advice::TypedFields typed;
+  for (auto number = static_cast<int>(first); number <= static_cast<int>(last); ++number) {
+    const auto field = static_cast<config::Field>(number);
+    const std::string flag = fmt::format("--{}", key_of(field));
+    const std::vector<std::string> values = arguments.values(flag);
+    for (const std::string& value : values) typed.emplace_back(field, value);
+    if (values.empty() && arguments.has(flag)) typed.emplace_back(field, "");
+  }
+  return typed;
 }
 
 std::optional<MembersPlan> members_plan(const Arguments& arguments, const Terminal& terminal) {
-  advice::ClusterRequest request = cluster_request(arguments);
   const bool has_file = arguments.has("--members"), has_nodes = arguments.has("--nodes");
   if (!has_file && !has_nodes) {
     if (arguments.has("--splits")) throw BadInput("--splits", say(kMembersNeeded));
-    if (!request.flags.empty()) throw BadInput("--" + request.flags.front().first, say(kMembersNeeded));
+    if (const auto typed = scenario_fields(arguments); !typed.empty())
+      throw config::FieldNames{}.error(typed.front().first, say(kMembersNeeded));
     return {};
   }
   if (has_file && has_nodes) throw BadInput("--nodes", say(kMembersAndNodes));
@@ -131,6 +139,8 @@ std::optional<MembersPlan> members_plan(const Arguments& arguments, const Termin
     throw BadInput(
         has_file ? "--members" : "--nodes",
         say(has_file ? sentence::members_with_files : kNodesWithFiles, shown(arguments.words().front())));
+  advice::ClusterRequest request =
+      advice::cluster_request(typed_fields(arguments, config::Field::nodes, config::Field::lease));
   for (const char* flag : {"--config", "--strategies", "--lease"})
     if (arguments.has(flag) && arguments.has("--system") && advice::read_cluster(request).may_lose)
       throw BadInput(flag, say(advice::kNotForDatabases), say(kReviewsDatabase));
@@ -163,7 +173,7 @@ batch::Prepared prepare_with_members(std::optional<MembersPlan>& members, const 
   try {
     return prepare();
   } catch (const BadInput& error) {
-    if (!members || arguments.has("--splits") || !cluster_request(arguments).flags.empty()) throw;
+    if (!members || arguments.has("--splits") || !scenario_fields(arguments).empty()) throw;
     advice::Campaign& campaign = members->campaign;
     campaign = advice::campaign_for(campaign.request, campaign.cluster, fixed_split_names(campaign.cluster));
     try {

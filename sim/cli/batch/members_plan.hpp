@@ -14,8 +14,8 @@
 
 namespace netsplit::cli {
 
-/// Collects the flags of members_flags(), without any check.
-advice::ClusterRequest cluster_request(const Arguments& arguments);
+/// Collects the flags for the fields from `first` to `last`, without any check.
+advice::TypedFields typed_fields(const Arguments& arguments, config::Field first, config::Field last);
 
 struct MembersPlan {
   advice::Campaign campaign;

@@ -66,17 +66,14 @@ std::vector<std::string> config_sets(const ScenarioFile& file, const Arguments& 
 
 }  // namespace
 
-std::optional<config::Settings> settings_from(const std::vector<std::string>& paths,
-                                              const Arguments& arguments, const Terminal& terminal,
-                                              bool reads_databases) {
-  for (const char* flag : {"--product", "--env"})
-    if (paths.empty() && arguments.has(flag) &&
-        (flag != std::string_view("--product") || !arguments.has("--system")))
-      throw BadInput(flag, say(kNeedsConfig));
-  if (paths.empty()) return {};
-  config::SettingsRequest request;
-  request.reads_databases = reads_databases;
-  for (const std::string& path : paths) request.paths.push_back(example_path(path));
+void check_needs_no_settings(const Arguments& arguments) {
+  if (arguments.has("--product") && !arguments.has("--system"))
+    throw BadInput("--product", say(kNeedsConfig));
+  if (arguments.has("--env")) throw BadInput("--env", say(kNeedsConfig));
+}
+
+config::SettingsRequest settings_request(const Arguments& arguments) {
+  config::SettingsRequest request{arguments.values("--config")};
   if (const auto product = arguments.value("--product")) request.product = config::read_product(*product);
   for (const std::string& variable : arguments.values("--env")) {
     const std::size_t equals = variable.find('=');
@@ -86,14 +83,18 @@ std::optional<config::Settings> settings_from(const std::vector<std::string>& pa
   request.defines = arguments.values("--define");
   for (const std::string& define : request.defines)
     if (define.find('=') == std::string::npos) throw BadInput("-D", say(kEnvForm));
-  config::Settings settings = config::read_settings(request);
-  if (!settings.warnings.empty()) complain(terminal, settings.warnings);
-  return settings;
+  return request;
 }
 
 std::optional<config::Settings> configured(const Arguments& arguments, const Terminal& terminal) {
-  auto settings = settings_from(arguments.values("--config"), arguments, terminal);
-  if (!settings) return {};
+  if (!arguments.has("--config")) {
+    check_needs_no_settings(arguments);
+    return {};
+  }
+  config::SettingsRequest request = settings_request(arguments);
+  for (std::string& path : request.paths) path = example_path(path);
+  std::optional settings = config::read_settings(request);
+  if (!settings->warnings.empty()) complain(terminal, settings->warnings);
   config::require_supported(*settings);
   Problems idle;
   for (const config::KeyNote& note : settings->no_effect)
@@ -125,7 +126,7 @@ void add_config(const Arguments& arguments, const Terminal& terminal,
     auto settings = members ? members->settings : configured(arguments, terminal);
     if (!settings) return;
     if (settings->product.is_erlang()) throw BadInput("--config", say(kLacksProtocol, "beam"));
-    sets = review::parameters_in(members->campaign.cluster, *settings).sets("");
+    sets = review::parameters_in(members->campaign.cluster, {}, *settings).sets("");
     if (auto study = advice::study_of(plan)) {
       study->system = config::Product{settings->product.family}.name();
       if (!settings->assumed_transport.empty() && !study->transport.empty())

@@ -11,11 +11,10 @@
 
 namespace netsplit::cli {
 
-/// Reads the files with --product and --env, and prints their warnings. Nothing without files. Throws
-/// BadInput.
-std::optional<config::Settings> settings_from(const std::vector<std::string>& paths,
-                                              const Arguments& arguments, const Terminal& terminal,
-                                              bool reads_databases = false);
+/// Reads --config, --product, --env and -D, but no file. Throws BadInput.
+config::SettingsRequest settings_request(const Arguments& arguments);
+/// Throws BadInput for --product or --env, which need a settings file.
+void check_needs_no_settings(const Arguments& arguments);
 
 /// Reads --config. Also prints the keys without effect, and refuses a provider that netsplit lacks.
 std::optional<config::Settings> configured(const Arguments& arguments, const Terminal& terminal);

@@ -1,25 +1,19 @@
 // netsplit replay FILE…: a timeline from a cluster's logs, and the faults that fit it.
 
-#include "sim/clusters/incident/replay.hpp"
-
 #include <fmt/ranges.h>
 
-#include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/cli/batch/out_folder.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
-#include "sim/clusters/incident/page/page.hpp"
-#include "sim/clusters/logs/read_logs.hpp"
+#include "sim/clusters/inquiry/inquiry.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
 namespace {
 
-constexpr Text kReplayClockForm{"write NODE=TIME, such as shop-2=1h or shop-2=-7s",
-                                "escriba NODO=TIEMPO, como shop-2=1h o shop-2=-7s"};
 constexpr Text kReplayReading{"reading the logs: {} MB", "leyendo los registros: {} MB"},
     kReplayOf{"{} of {}", "{} de {}"};
 constexpr Text kReplaySearching{"searching for faults: {} runs", "buscando fallos: {} ejecuciones"};
@@ -30,67 +24,57 @@ constexpr Text kReplaySave{"To save the run as a scenario: -o FILE\n",
                            "Para guardar la ejecución como escenario: -o ARCHIVO\n"};
 constexpr Text kReplayPick{"choose an explanation from 1 to {}", "elija una explicación de 1 a {}"};
 
-std::pair<std::string, double> clock_of(const std::string& text) {
-  const std::size_t equals = text.rfind('=');
-  const std::string time = text.substr(equals + 1);
-  const auto read = parse_quantity(time.substr(time.starts_with('+') ? 1 : 0), {Unit::duration, true});
-  if (equals == std::string::npos || !std::holds_alternative<Quantity>(read))
-    throw BadInput("--clock", say(kReplayClockForm));
-  return {text.substr(0, equals),
-          std::chrono::duration<double>(duration_of(std::get<Quantity>(read))).count()};
+inquiry::Request replay_request(const Arguments& arguments) {
+  advice::TypedFields typed = typed_fields(arguments, config::Field::clock, config::Field::details);
+  if (const auto nodes = arguments.value("--nodes")) typed.emplace_back(config::Field::nodes, *nodes);
+  return read_request(inquiry::Job::replay, typed, {});
 }
 
-incident::ReplayRequest replay_request(const Arguments& arguments) {
-  incident::ReplayRequest request{
-      .nodes = whole_number("--nodes", arguments.value("--nodes").value_or("0"), clusters::kMostModelled),
-      .is_excerpt = arguments.has("--excerpt"),
-      .has_details = arguments.has("--details"),
-      .from = arguments.value("--from").value_or(""),
-      .until = arguments.value("--until").value_or(""),
-      .ended = arguments.value("--ended").value_or("")};
-  for (const std::string& clock : arguments.values("--clock")) request.clocks.push_back(clock_of(clock));
-  return request;
-}
-
-incident::Replay replay_files(const logs::LogFiles& files, const incident::ReplayRequest& request,
-                              const Arguments& arguments, const Terminal& terminal) {
+/// `bar` and `terminal` must outlive the result. `all_bytes` is the size of the logs, without pipes.
+inquiry::Means showing_progress(ProgressBar& bar, const Terminal& terminal, std::uint64_t all_bytes) {
   constexpr std::uint64_t kMegabyte = 1'000'000;
-  ProgressBar bar(terminal, arguments.has("--quiet"));
-  Problems warnings;
-  logs::Logs logs = logs::read_logs(files.logs, warnings, [&](std::uint64_t bytes) {
-    const std::string done = fmt::to_string(bytes / kMegabyte);
-    bar.show_line(format(
-        terminal.language, kReplayReading,
-        bytes > files.bytes ? done : format(terminal.language, kReplayOf, done, files.bytes / kMegabyte)));
-  });
-  bar.clear();
-  if (!warnings.empty()) complain(terminal, warnings);
-  incident::check_logs(logs, files, request);
-  const Registry registry = registry_with(terminal.programs);
-  incident::Runner runner(registry, [&](std::uint64_t runs) {
+  const auto go_on = [&](std::uint64_t runs) {
     bar.show_line(format(terminal.language, kReplaySearching, runs));
-  });
-  return incident::replay(std::move(logs), request, runner);
+    return true;
+  };
+  const auto read_on = [&bar, &terminal, all_bytes](std::uint64_t bytes) {
+    const std::string done = fmt::to_string(bytes / kMegabyte);
+    bar.show_line(
+        format(terminal.language, kReplayReading,
+               bytes > all_bytes ? done : format(terminal.language, kReplayOf, done, all_bytes / kMegabyte)));
+    return true;
+  };
+  const auto warn = [&](const Problems& warnings) {
+    bar.clear();
+    if (!warnings.empty()) complain(terminal, warnings);
+  };
+  return {.go_on = go_on, .read_on = read_on, .warn = warn};
 }
 
 int replay_logs(const Arguments& arguments, const Terminal& terminal) {
   const Language language = terminal.language;
-  logs::LogFiles files = logs::find_log_files(arguments.words());
-  if (arguments.has("--config")) files.settings = arguments.values("--config");
   const auto output = arguments.value("--output");
   if (output) check_output_path("--output", *output, kScenarioFile);
   const std::uint64_t pick = whole_number("--pick", arguments.value("--pick").value_or("1"));
   const auto out = arguments.value("--out");
   if (out) check_report_folder(*out);
-  incident::ReplayRequest request = replay_request(arguments);
-  request.settings = settings_from(files.settings, arguments, terminal);
-  const incident::Replay found = replay_files(files, request, arguments, terminal);
+  const inquiry::Request request = replay_request(arguments);
+  const inquiry::Input input =
+      inquiry::read_input(inquiry::Job::replay, arguments.words(), settings_request(arguments));
+  if (!input.settings) check_needs_no_settings(arguments);
+  if (!input.warnings().empty()) complain(terminal, input.warnings());
+  const Registry registry = registry_with(terminal.programs);
+  ProgressBar bar(terminal, arguments.has("--quiet"));
+  inquiry::Inquiry asked(input, request, registry, showing_progress(bar, terminal, input.logs.bytes));
+  asked.finish();
+  bar.clear();
+  const incident::Replay& found = *asked.replay();
   const std::vector<incident::Explanation>& all = found.explanations.all;
   if (!all.empty() && (pick == 0 || pick > all.size()))
     throw BadInput("--pick", say(kReplayPick, all.size()));
   if (output && !all.empty()) {
-    for (const auto* inputs : {&found.sources, &std::as_const(files.settings)})
-      for (const std::string& input : *inputs) check_not_input("--output", *output, input, Input::other);
+    for (const auto* files : {&found.sources, &input.logs.settings})
+      for (const std::string& file : *files) check_not_input("--output", *output, file, Input::other);
     write_file(*output, to_pretty_json(all[pick - 1].scenario) + "\n");
   }
   const bool is_json = arguments.has("--json");
@@ -100,11 +84,10 @@ int replay_logs(const Arguments& arguments, const Terminal& terminal) {
                                     printable(terminal.program + " gui " + shell_file(*output)))
                            : format(language, kReplaySave));
   if (output != "-" && is_json)
-    print_bytes(to_report_json(replay_json(found, language)
-                                   .add("page", to_json(page_of(found, request, language)))
-                                   .add("text", text)));
+    print_bytes(
+        to_report_json(replay_json(found, language).add("page", asked.panels({language})).add("text", text)));
   else if (output != "-") print(terminal, text);
-  if (out) write_report(*out, to_html(page_of(found, request, language)));
+  if (out) write_report(*out, asked.html({language}));
   if (output && all.empty()) complain(terminal, format(language, kReplayNotWritten, printable(*output)));
   return !all.empty() || (found.finding == incident::Finding::no_fault && !output) ? exit_code::as_stated
                                                                                    : exit_code::not_as_stated;

@@ -1,7 +1,5 @@
 // netsplit review: the risks of a cluster's settings. Without a file, it chooses the settings.
 
-#include "sim/clusters/review/review.hpp"
-
 #include <algorithm>
 
 #include "sim/base/say.hpp"
@@ -12,7 +10,7 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/clusters/config/settings_text.hpp"
-#include "sim/clusters/review/examination.hpp"
+#include "sim/clusters/inquiry/inquiry.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -21,8 +19,6 @@ constexpr Text kReviewNeedsSize{"these files do not give the size of the cluster
                                 "estos archivos no indican el tamaño del clúster"};
 constexpr Text kReviewNeedsSizeHint{"add either --nodes N or --members FILE",
                                     "añada --nodes N o bien --members ARCHIVO"};
-constexpr Text kOnlyForAkka{"this flag applies only to Akka and Pekko",
-                            "esta opción solo vale para Akka y Pekko"};
 constexpr Text kReviewProgress{"testing the settings and changes to them: {} runs",
                                "probando los ajustes y posibles cambios: {} ejecuciones"};
 
@@ -52,37 +48,38 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
       throw BadInput(std::string(flag), say(kReviewFlagWithoutFile),
                      say(flag == "--set" ? kReviewUseDefine : kReviewFlagWithoutFileHint));
   const Language language = terminal.language;
-  const config::Settings settings = *settings_from(arguments.words(), arguments, terminal, true);
+  const inquiry::Input input =
+      inquiry::read_input(inquiry::Job::review, arguments.words(), settings_request(arguments));
+  const config::Settings& settings = input.settings.value();
+  if (!settings.warnings.empty()) complain(terminal, settings.warnings);
   if (settings.unsupported && !arguments.has("--json")) {
     TextPage page(terminal.colour);
     config::add_key_lists(page, settings, language);
     print(terminal, page.text());
   }
-  config::require_supported(settings);
-  if (arguments.has("--nodes") == arguments.has("--members") &&
-      (arguments.has("--nodes") || !settings.servers))
+  const inquiry::Request request =
+      read_request(input.job, typed_fields(arguments, config::Field::nodes, config::Field::exhaustive), {});
+  if (lacks_size(input, request) || (arguments.has("--nodes") && arguments.has("--members")))
     throw BadInput("review", say(kReviewNeedsSize), say(kReviewNeedsSizeHint));
   const auto out = arguments.value("--out");
   if (out) check_report_folder(*out);
-  for (const char* flag : {"--failover", "--longest-cut", "--discovery", "--seed-nodes", "--expendable"})
-    if (settings.product.is_erlang() && arguments.has(flag)) throw BadInput(flag, say(kOnlyForAkka));
-  if (settings.product.is_database() && arguments.has("--lease"))
-    throw BadInput("--lease", say(kOnlyForAkka));
   const Registry registry = registry_with(terminal.programs);
   ProgressBar bar(terminal, arguments.has("--quiet"));
-  const review::ReviewOptions options{
-      jobs_of(arguments), [&](std::uint64_t runs) { bar.show_line(format(language, kReviewProgress, runs)); },
-      arguments.has("--lease"), arguments.has("--exhaustive")};
-  const review::Review found =
-      review::begin_review(settings, cluster_request(arguments), terminal.programs, registry, options)
-          .finish();
+  const auto go_on = [&](std::uint64_t runs) {
+    bar.show_line(format(language, kReviewProgress, runs));
+    return true;
+  };
+  inquiry::Inquiry asked(input, request, registry, {.jobs = jobs_of(arguments), .go_on = go_on},
+                         terminal.programs);
+  asked.finish();
+  const review::Review& found = *asked.review();
   bar.clear();
   const bool is_json = arguments.has("--json");
   const std::string text =
       review_text(found, terminal.program, arguments.has("--details"), language, terminal.colour && !is_json);
   if (is_json) print_bytes(to_report_json(review_json(found, terminal.program, language).add("text", text)));
   else print(terminal, text);
-  if (out) write_report(*out, to_html(page_of(found, terminal.program, language)));
+  if (out) write_report(*out, asked.html({language, terminal.program}));
   return found.is_safe() && !(arguments.has("--strict") && found.fails_strictly) ? exit_code::as_stated
                                                                                  : exit_code::not_as_stated;
 }

@@ -6,10 +6,6 @@
 #include <algorithm>
 #include <numeric>
 
-#include "sim/base/ascii.hpp"
-#include "sim/base/comma_list.hpp"
-#include "sim/base/parse_number.hpp"
-#include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/database/database.hpp"
 #include "sim/clusters/config/discovery.hpp"
@@ -18,26 +14,16 @@
 namespace netsplit::advice {
 namespace {
 
-constexpr Text kNotInRange{"{0} is not a whole number from {1} to {2}",
-                           "{0} no es un número entero de {1} a {2}"};
 constexpr Text kOneNode{
     "one node cannot have a split brain, so it needs no strategy",
     "un solo nodo no puede tener un cerebro dividido, así que no necesita ninguna estrategia"};
-constexpr Text kOneNodeHint{"to survive a crash, try --nodes 3",
-                            "para sobrevivir a una caída, pruebe --nodes 3"};
+constexpr Text kOneNodeHint{"to survive a crash, try {}", "para sobrevivir a una caída, pruebe {}"};
 constexpr Text kManyZones{"{0} zones are more than the {1} members",
                           "{0} zonas son más que los {1} miembros"};
-constexpr Text kManyZonesHint{"count only the zones that have a member: at most --zones {}",
-                              "cuente solo las zonas que tienen algún miembro: como mucho --zones {}"};
+constexpr Text kManyZonesHint{"count only the zones that have a member: at most {}",
+                              "cuente solo las zonas que tienen algún miembro: como mucho {}"};
 constexpr Text kZoneSum{"these zones have {0} members, but the cluster has {1}",
                         "estas zonas tienen {0} miembros, pero el clúster tiene {1}"};
-constexpr Text kZonesHint{
-    "write a number (3), names (east,west), or each name with its size (east=3,west=2)",
-    "escriba un número (3), nombres (este,oeste) o cada nombre con su tamaño (este=3,oeste=2)"};
-constexpr Text kZoneName{"each zone needs a name of its own", "cada zona necesita un nombre distinto"};
-constexpr Text kZoneHint{
-    "write --zone NAME=HOST,HOST for each zone. A host can end in *: --zone 'east=10.1.*'",
-    "escriba --zone NOMBRE=MÁQUINA,MÁQUINA para cada zona. Una máquina puede acabar en *: --zone 'este=10.1.*'"};
 constexpr Text kZoneNeedsFile{
     "this flag needs --members, and excludes --zones. With --nodes, write --zones 3",
     "esta opción necesita --members, y excluye --zones. Con --nodes, escriba --zones 3"};
@@ -47,69 +33,41 @@ constexpr Text kInZones{"the member on {0} is in {1} zones, but must be in exact
 constexpr Text kSomeRoles{"only some of these names are roles. The roles are {}",
                           "solo algunos de estos nombres son roles. Los roles son {}"};
 constexpr Text kNoSuchZone{"there is no zone {0}. Choose from {1}", "no existe la zona {0}. Elija entre {1}"};
-constexpr Text kPauseRange{"write a time from 1s to 10min", "escriba un tiempo de 1s a 10min"};
-constexpr Text kZonesBySubnet{"Each /24 network is a zone (--zone).", "Cada red /24 es una zona (--zone)."};
-constexpr Text kZonesByOrder{"The zones take the members in the order of their addresses (--zone).",
-                             "Las zonas reciben a los miembros por orden de dirección (--zone)."};
-constexpr Text kSingleZone{"All members are in one zone (--zones).",
-                           "Todos los miembros están en una sola zona (--zones)."};
-constexpr Text kUsualSurge{"A rollout adds {0} {0:member|members} (--surge).",
-                           "Un despliegue añade {0} {0:miembro|miembros} (--surge)."};
+constexpr Text kZonesBySubnet{"Each /24 network is a zone", "Cada red /24 es una zona"};
+constexpr Text kZonesByOrder{"The zones take the members in the order of their addresses",
+                             "Las zonas reciben a los miembros por orden de dirección"};
+constexpr Text kSingleZone{"All members are in one zone", "Todos los miembros están en una sola zona"};
+constexpr Text kUsualSurge{"A rollout adds {0} {0:member|members}",
+                           "Un despliegue añade {0} {0:miembro|miembros}"};
 
-constexpr Text kRangeForm{"write a number, or a range such as 3..5",
-                          "escriba un número, o un intervalo como 3..5"};
-constexpr Text kRangeOfZones{"with a range of sizes, give only the number of zones",
-                             "con un intervalo de tamaños, indique solo el número de zonas"};
-constexpr Text kRolesForm{
-    "write each role with its number of members, as in --nodes 7 --roles core=3,spot=4",
-    "escriba cada rol con su número de miembros, como en --nodes 7 --roles core=3,spot=4"};
 constexpr Text kNoSuchRole{"either no member or every member has the role {}",
                            "el rol {} no lo tiene ningún miembro, o lo tienen todos"};
 constexpr Text kRolesHint{"take the roles from --members FILE, or give them as in --roles core=3,spot=4",
                           "tome los roles de --members ARCHIVO, o indíquelos como en --roles core=3,spot=4"};
 constexpr Text kRolesAre{"the roles are {}", "los roles son {}"};
 constexpr Text kNobodyStays{"no member would remain", "no quedaría ningún miembro"};
-constexpr Text kDiscoveryForm{
-    "write seed-nodes, bootstrap, or bootstrap with settings, as in 'bootstrap(required-contact-point-nr=3)'",
-    "escriba seed-nodes, bootstrap, o bootstrap con sus ajustes, como en 'bootstrap(required-contact-point-nr=3)'"};
-constexpr Text kWorkloadForm{"write deployment or stateful-set", "escriba deployment o stateful-set"};
 constexpr Text kSeedsNeedAddresses{
     "seed nodes need fixed addresses, which a Deployment does not give",
     "los nodos semilla necesitan direcciones fijas, y un Deployment no las da"};
 
-std::size_t count_in(const std::string& flag, std::string_view text, std::size_t least, std::size_t most) {
-  const auto count = parse_number<std::size_t>(text);
-  if (!count || *count < least || *count > most)
-    throw BadInput(flag, say(kNotInRange, shown(text), least, most));
-  return *count;
-}
-
-/// Reads --zones, and gives the zones their members in the order of the addresses.
-std::vector<Zone> zones_in_order(const std::string& text, std::size_t members) {
+/// Gives the zones their members in the order of the addresses. Without zones, there is one.
+std::vector<Zone> zones_in_order(const ClusterRequest& request, std::size_t members) {
+  const config::FieldNames& names = request.names;
   std::vector<Zone> zones;
   std::vector<std::size_t> sizes;
-  if (text.find_first_not_of("0123456789.-") == std::string::npos) {
-    zones.resize(count_in("--zones", text, 1, 1000));
-    for (std::size_t z = 0; z < zones.size(); ++z) zones[z].name = fmt::to_string(z + 1);
-  } else {
-    for (const std::string_view part : split_at_commas(text)) {
-      const std::size_t equals = part.find('=');
-      // "3,2" and "3+2" are sizes without names.
-      if (part.find_first_not_of("0123456789+ ") == std::string_view::npos)
-        throw BadInput("--zones", say(kZoneName), say(kZonesHint));
-      zones.push_back({std::string(part.substr(0, equals)), {}});
-      if (equals != std::string_view::npos)
-        sizes.push_back(count_in("--zones", part.substr(equals + 1), 1, members));
-    }
+  for (const NamedCount& zone : request.zones.empty() ? std::vector<NamedCount>(1) : request.zones) {
+    zones.push_back({zone.name.empty() ? fmt::to_string(zones.size() + 1) : zone.name, {}});
+    if (zone.count > 0) sizes.push_back(zone.count);
   }
   if (zones.size() > members)
-    throw BadInput("--zones", say(kManyZones, zones.size(), members), say(kManyZonesHint, members));
+    throw names.error(Field::zones, say(kManyZones, zones.size(), members),
+                      say(kManyZonesHint, names.with_value(Field::zones, fmt::to_string(members))));
   if (sizes.empty())
     for (std::size_t z = 0; z < zones.size(); ++z)
       sizes.push_back((members + zones.size() - 1 - z) / zones.size());
-  if (sizes.size() != zones.size()) throw BadInput("--zones", say(kZonesHint));
+  if (sizes.size() != zones.size()) throw names.error(Field::zones, say(kZonesHint));
   if (const std::size_t sum = std::reduce(sizes.begin(), sizes.end()); sum != members)
-    throw BadInput("--zones", say(kZoneSum, sum, members), say(kZonesHint));
+    throw names.error(Field::zones, say(kZoneSum, sum, members), say(kZonesHint));
   std::uint32_t next = 0;
   for (std::size_t z = 0; z < zones.size(); ++z)
     while (zones[z].members.size() < sizes[z]) zones[z].members.push_back(NodeId{next++});
@@ -117,30 +75,26 @@ std::vector<Zone> zones_in_order(const std::string& text, std::size_t members) {
 }
 
 /// Deals the roles out to the zones in turn. A role without a number takes the remaining members.
-void deal_roles(const std::string& text, const std::vector<Zone>& zones, clusters::MembersAnswer& answer) {
+void deal_roles(const ClusterRequest& request, const std::vector<Zone>& zones,
+                clusters::MembersAnswer& answer) {
   std::vector<std::size_t> order;
   for (std::size_t turn = 0; order.size() < answer.members.size(); ++turn)
     for (const Zone& zone : zones)
       if (turn < zone.members.size()) order.push_back(zone.members[turn].index());
   std::size_t next = 0;
-  for (const std::string_view part : split_at_commas(text)) {
-    const std::size_t equals = part.find('=');
-    const std::size_t count = equals == std::string_view::npos
-                                  ? order.size() - next
-                                  : count_in("--roles", part.substr(equals + 1), 1, order.size());
-    if (equals == 0 || part.empty() || next + count > order.size())
-      throw BadInput("--roles", say(kRolesForm));
-    for (std::size_t n = 0; n < count; ++n)
-      answer.members[order[next++]].roles.emplace_back(part.substr(0, equals));
+  for (const NamedCount& role : request.roles) {
+    const std::size_t count = role.count == 0 ? order.size() - next : role.count;
+    if (next + count > order.size()) throw request.names.error(Field::roles, say(kRolesForm));
+    for (std::size_t n = 0; n < count; ++n) answer.members[order[next++]].roles.push_back(role.name);
   }
 }
 
 /// Gives each zone a /24 network. The lowest address is the oldest member.
-clusters::MembersAnswer invented_answer(const ClusterRequest& request) {
-  const std::string nodes = request.value("nodes").value_or("");
-  if (nodes == "1") throw BadInput("--nodes", say(kOneNode), say(kOneNodeHint));
-  const auto zones = zones_in_order(request.value("zones").value_or("1"),
-                                    count_in("--nodes", nodes, 2, clusters::kMostModelled));
+clusters::MembersAnswer invented_answer(const ClusterRequest& request, std::size_t members) {
+  if (members == 1)
+    throw request.names.error(Field::nodes, say(kOneNode),
+                              say(kOneNodeHint, request.names.with_value(Field::nodes, "3")));
+  const std::vector<Zone> zones = zones_in_order(request, members);
   clusters::MembersAnswer answer;
   for (std::size_t z = 0; z < zones.size(); ++z)
     for (const NodeId node : zones[z].members) {
@@ -148,7 +102,7 @@ clusters::MembersAnswer invented_answer(const ClusterRequest& request) {
       const std::string host = fmt::format("10.0.{}.{}", 101 + z, 101 + node.value);
       answer.members.push_back({"pekko://@" + host, {host, 7355}, MemberStatus::up, {}});
     }
-  if (const auto roles = request.value("roles")) deal_roles(*roles, zones, answer);
+  deal_roles(request, zones, answer);
   answer.oldest = answer.self = answer.members.front().node;
   return answer;
 }
@@ -165,12 +119,9 @@ std::vector<Zone> subnet_zones(const clusters::ModelledCluster& model) {
   return zones;
 }
 
-/// Reads one --zone.
-Zone listed_zone(std::string_view text, const clusters::ModelledCluster& model) {
-  const std::size_t equals = text.find('=');
-  if (equals == std::string_view::npos || equals + 1 == text.size()) throw BadInput("--zone", say(kZoneHint));
-  Zone zone{std::string(text.substr(0, equals)), {}};
-  for (const std::string_view pattern : split_at_commas(text.substr(equals + 1))) {
+Zone listed_zone(const ZoneHosts& listed, const clusters::ModelledCluster& model) {
+  Zone zone{listed.name, {}};
+  for (const std::string_view pattern : listed.hosts) {
     NodeSet found = model.everybody();
     std::erase_if(found, [&](NodeId node) {
       const auto& member = model.members[node.index()];
@@ -186,7 +137,8 @@ Zone listed_zone(std::string_view text, const clusters::ModelledCluster& model) 
 }
 
 /// Places the members of a file into the zones of --zones: by roles, or else by networks, or else in order.
-void place_members(bool has_sizes, Cluster& cluster) {
+void place_members(const ClusterRequest& request, Cluster& cluster) {
+  const bool has_sizes = request.zones.front().count > 0;
   std::vector<Zone>& zones = cluster.zones;
   const std::vector<Zone> subnets = subnet_zones(cluster.model);
   const auto roles =
@@ -198,34 +150,36 @@ void place_members(bool has_sizes, Cluster& cluster) {
                    say(kSomeRoles, fmt::format("{}", fmt::join(cluster.model.telling_roles(), ", "))));
   } else if (subnets.size() == zones.size() && !has_sizes) {
     for (std::size_t z = 0; z < zones.size(); ++z) zones[z].members = subnets[z].members;
-    cluster.assumed.push_back(say(kZonesBySubnet));
+    cluster.assumed.push_back(request.names.sentence(say(kZonesBySubnet), Field::zone));
   } else if (zones.size() > 1) {
-    cluster.assumed.push_back(say(kZonesByOrder));
+    cluster.assumed.push_back(request.names.sentence(say(kZonesByOrder), Field::zone));
   }
 }
 
 void find_zones(const ClusterRequest& request, Cluster& cluster) {
-  const auto zones = request.value("zones");
-  if (request.value("zone") && (zones || request.members.empty()))
-    throw BadInput("--zone", say(kZoneNeedsFile));
-  for (const auto& [flag, text] : request.flags)
-    if (flag == "zone") cluster.zones.push_back(listed_zone(text, cluster.model));
-  if (zones) cluster.zones = zones_in_order(*zones, cluster.size());
-  if (zones && !request.members.empty()) place_members(zones->find('=') != std::string::npos, cluster);
+  const config::FieldNames& names = request.names;
+  const bool has_zones = !request.zones.empty();
+  if (!request.listed_zones.empty() && (has_zones || request.members.empty()))
+    throw names.error(Field::zone, say(kZoneNeedsFile));
+  for (const ZoneHosts& listed : request.listed_zones)
+    cluster.zones.push_back(listed_zone(listed, cluster.model));
+  if (has_zones) cluster.zones = zones_in_order(request, cluster.size());
+  if (has_zones && !request.members.empty()) place_members(request, cluster);
   if (cluster.zones.empty()) {
     cluster.zones = subnet_zones(cluster.model);
-    cluster.assumed.push_back(say(cluster.zones.size() > 1 ? kZonesBySubnet : kSingleZone));
+    cluster.assumed.push_back(cluster.zones.size() > 1 ? names.sentence(say(kZonesBySubnet), Field::zone)
+                                                       : names.sentence(say(kSingleZone), Field::zones));
   }
-  const std::string flag = zones ? "--zones" : "--zone";
+  const Field field = has_zones ? Field::zones : Field::zone;
   for (const Zone& zone : cluster.zones)
     if (zone.name.empty() || std::ranges::count(cluster.zones, zone.name, &Zone::name) > 1)
-      throw BadInput(flag, say(kZoneName));
+      throw names.error(field, say(kZoneName));
   for (const NodeId node : cluster.model.everybody())
     if (const auto in =
             std::ranges::count_if(cluster.zones, [&](const Zone& z) { return contains(z.members, node); });
         in != 1)
-      throw BadInput(flag, say(kInZones, printable(cluster.model.members[node.index()].address.host), in),
-                     say(kZoneHint));
+      throw names.error(field, say(kInZones, printable(cluster.model.members[node.index()].address.host), in),
+                        say(kZoneHint));
 }
 
 std::size_t zone_called(const std::string& name, const std::vector<Zone>& zones) {
@@ -237,51 +191,27 @@ std::size_t zone_called(const std::string& name, const std::vector<Zone>& zones)
   throw BadInput("--lease-zone", say(kNoSuchZone, shown(name), fmt::format("{}", fmt::join(names, ", "))));
 }
 
-Duration time_in(std::string_view name, const std::string& text) {
-  const std::string flag = fmt::format("--{}", name);
-  const auto read = parse_quantity(text, {Unit::duration, false});
-  if (const auto* error = std::get_if<QuantityError>(&read)) throw BadInput(flag, describe(*error));
-  const Duration time = duration_of(std::get<Quantity>(read));
-  if (time < std::chrono::seconds{1} || time > std::chrono::minutes{10})
-    throw BadInput(flag, say(kPauseRange));
-  return std::chrono::ceil<std::chrono::milliseconds>(time);
-}
-
 void read_restarts(const ClusterRequest& request, Cluster& cluster) {
-  const auto seeds = request.value("seed-nodes"), workload = request.value("workload"),
-             given = request.value("discovery");
-  config::Parameters discovery =
-      config::split_choice(given.value_or(seeds ? config::kSeedNodes : config::kBootstrap));
-  discovery.strategy = lower_case(discovery.strategy);
-  const bool has_seeds = discovery.strategy == config::kSeedNodes;
-  const auto is_valid = [&](const auto& setting) {
-    return !has_seeds && std::ranges::any_of(config::kBootstrapKeys, [&](const config::AkkaKey& known) {
-      return known.key.ends_with("." + setting.first) && config::normal_value(setting.second, known.kind);
-    });
-  };
-  if ((!has_seeds && discovery.strategy != config::kBootstrap) ||
-      !std::ranges::all_of(discovery.of_strategy, is_valid))
-    throw BadInput("--discovery", say(kDiscoveryForm));
-  if (given || seeds) cluster.restarts.discovery = discovery.strategy_value("");
-  std::string kind = lower_case(workload.value_or(has_seeds ? "stateful-set" : "deployment"));
-  std::erase(kind, '-');
-  cluster.restarts.keeps_addresses = kind == "statefulset";
-  cluster.restarts.is_workload_assumed = !workload;
-  if (!cluster.restarts.keeps_addresses && kind != "deployment")
-    throw BadInput("--workload", say(kWorkloadForm));
-  if (has_seeds && !cluster.restarts.keeps_addresses) throw BadInput("--workload", say(kSeedsNeedAddresses));
-  if (seeds) cluster.seed_nodes = count_in("--seed-nodes", *seeds, 1, clusters::kMostModelled);
-  if (const auto time = request.value("min-ready")) cluster.min_ready = time_in("min-ready", *time);
+  Restarts& restarts = cluster.restarts;
+  restarts.discovery =
+      request.discovery.empty() && request.seed_nodes ? config::kSeedNodes : request.discovery;
+  const bool has_seeds = restarts.discovery == config::kSeedNodes;
+  restarts.keeps_addresses = request.workload ? request.workload == Workload::stateful_set : has_seeds;
+  restarts.is_workload_assumed = !request.workload;
+  if (has_seeds && !restarts.keeps_addresses)
+    throw request.names.error(Field::workload, say(kSeedsNeedAddresses));
+  cluster.seed_nodes = request.seed_nodes.value_or(cluster.seed_nodes);
+  cluster.min_ready = request.min_ready.value_or(cluster.min_ready);
 }
 
-void read_expendable(const std::string& text, Cluster& cluster) {
+void read_expendable(const std::vector<std::string>& expendable, Cluster& cluster) {
   const std::vector<std::string> roles = cluster.model.telling_roles();
   NodeSet going;
-  for (const std::string_view role : split_at_commas(text)) {
+  for (const std::string& role : expendable) {
     if (std::ranges::count(roles, role) == 0)
       throw BadInput("--expendable", say(kNoSuchRole, shown(role)),
                      say(roles.empty() ? kRolesHint : kRolesAre, fmt::to_string(fmt::join(roles, ", "))));
-    cluster.expendable.emplace_back(role);
+    cluster.expendable.push_back(role);
     going = set_union(going, cluster.model.with_role(role));
   }
   if (going.size() == cluster.size()) throw BadInput("--expendable", say(kNobodyStays));
@@ -289,60 +219,14 @@ void read_expendable(const std::string& text, Cluster& cluster) {
 
 }  // namespace
 
-void ClusterRequest::add_discovery(const config::Settings& settings) {
-  if (settings.discovery.empty() || value("discovery") || value("seed-nodes")) return;
-  if (settings.seed_nodes == 0) flags.emplace_back("discovery", settings.discovery);
-  else
-    flags.emplace_back("seed-nodes", fmt::to_string(std::min(settings.seed_nodes, clusters::kMostModelled)));
-}
-
-std::vector<ClusterRequest> requests_by_size(const ClusterRequest& request) {
-  const std::string nodes = request.value("nodes").value_or("");
-  const std::size_t dots = nodes.find("..");
-  if (nodes.find_first_of("-,", 1) != std::string::npos) throw BadInput("--nodes", say(kRangeForm));
-  if (dots == std::string::npos) return {request};
-  const std::size_t least = count_in("--nodes", nodes.substr(0, dots), 2, clusters::kMostModelled);
-  const std::size_t most = count_in("--nodes", nodes.substr(dots + 2), 2, clusters::kMostModelled);
-  if (most < least) throw BadInput("--nodes", say(kRangeForm));
-  const std::string zones = request.value("zones").value_or("1");
-  if (zones.find('=') != std::string::npos) throw BadInput("--zones", say(kRangeOfZones));
-  std::vector<ClusterRequest> all;
-  for (std::size_t size = most; size >= least; --size) {
-    // Majorities are closest in small clusters, and times are longest in the largest.
-    if (size > least + 3 && size < most) continue;
-    for (auto& [flag, text] : all.emplace_back(request).flags)
-      if (flag == "nodes" || (flag == "zones" && size < most && parse_number<std::size_t>(zones) > size))
-        text = fmt::to_string(size);
-  }
-  return all;
-}
-
-std::optional<std::string> ClusterRequest::value(std::string_view flag) const {
-  for (const auto& [name, text] : flags)
-    if (name == flag) return text;
-  return {};
-}
-
-std::string system_called(const std::string& name) {
-  constexpr Text kSystemForm{"write postgres, repmgr, redis, pekko or akka",
-                             "escriba postgres, repmgr, redis, pekko o akka"};
-  std::string system = lower_case(name);
-  if (system == "postgresql" || system == "patroni") system = kPostgres;
-  if (system == "sentinel") system = kRedis;
-  if (std::ranges::count(kDatabases, system) == 0 && system != "pekko" && system != "akka")
-    throw BadInput("--system", say(kSystemForm));
-  return system;
-}
-
 Cluster read_cluster(const ClusterRequest& request) {
-  check_database_flags(request);
-  if (const ClusterRequest largest = requests_by_size(request).front(); largest.flags != request.flags)
-    return read_cluster(largest);
-  if (request.value("roles") && !request.members.empty()) throw BadInput("--roles", say(kRolesHint));
+  check_database_fields(request);
+  if (const auto sizes = requests_by_size(request); sizes.size() > 1) return read_cluster(sizes.front());
+  if (!request.roles.empty() && !request.members.empty())
+    throw request.names.error(Field::roles, say(kRolesHint));
   Problems problems;
-  const auto answer = request.value("nodes")
-                          ? invented_answer(request)
-                          : clusters::read_members_file(example_path(request.members), problems);
+  const auto answer = request.nodes ? invented_answer(request, request.nodes->most)
+                                    : clusters::read_members_file(example_path(request.members), problems);
   auto model = answer ? clusters::model_cluster(*answer, problems) : std::nullopt;
   if (!model || problems.has_errors()) throw BadInput(std::move(problems));
   Cluster cluster{std::move(*model)};
@@ -353,21 +237,19 @@ Cluster read_cluster(const ClusterRequest& request) {
       from < to && to != std::string::npos)
     cluster.name = address.substr(from + 3, to - from - 3);
   find_zones(request, cluster);
-  if (const auto system = request.value("system")) cluster.system = system_called(*system);
+  if (!request.system.empty()) cluster.system = request.system;
   if (std::ranges::count(kDatabases, cluster.system) > 0) read_database(request, cluster);
   // Kubernetes' default for maxSurge is 25 %, rounded up.
-  const auto surge = request.value("surge");
-  cluster.surge = surge ? count_in("--surge", *surge, 0, clusters::kMostModelled) : (cluster.size() + 3) / 4;
+  cluster.surge = request.surge.value_or((cluster.size() + 3) / 4);
   read_restarts(request, cluster);
   // A StatefulSet has no surge.
-  if (!surge && cluster.restarts.keeps_addresses && !cluster.restarts.is_workload_assumed) cluster.surge = 0;
-  else if (!surge && !cluster.may_lose) cluster.assumed.push_back(say(kUsualSurge, cluster.surge));
-  if (const auto zone = request.value("lease-zone")) cluster.lease_zone = zone_called(*zone, cluster.zones);
-  for (std::size_t d = 0; d < std::size(kDemandFlags); ++d)
-    if (const auto time = request.value(kDemandFlags[d]))
-      cluster.goal[static_cast<Demand>(d)] = time_in(kDemandFlags[d], *time);
+  if (!request.surge && request.workload == Workload::stateful_set) cluster.surge = 0;
+  else if (!request.surge && !cluster.may_lose)
+    cluster.assumed.push_back(request.names.sentence(say(kUsualSurge, cluster.surge), Field::surge));
+  if (request.lease_zone) cluster.lease_zone = zone_called(*request.lease_zone, cluster.zones);
+  cluster.goal = request.goal;
   if (cluster.goal.contains(Demand::pause)) cluster.longest_pause = cluster.goal[Demand::pause];
-  if (const auto roles = request.value("expendable")) read_expendable(*roles, cluster);
+  read_expendable(request.expendable, cluster);
   return cluster;
 }
 

@@ -1,35 +1,14 @@
 #pragma once
-// The user's cluster: its members, zones and lease service, from a members file or from flags alone.
+// The user's cluster: its members, zones and lease service, from a members file or from a request alone.
 
 #include <optional>
 #include <string>
-#include <string_view>
-#include <utility>
 #include <vector>
 
-#include "sim/clusters/advice/study.hpp"
-#include "sim/clusters/config/settings.hpp"
+#include "sim/clusters/advice/request.hpp"
 #include "sim/clusters/modelled_cluster.hpp"
 
 namespace netsplit::advice {
-
-/// The flags that change the plan, without their dashes.
-inline constexpr std::string_view kClusterFlags[] = {
-    "nodes",     "zones",       "zone",       "surge",     "lease-zone", "longest-pause",
-    "faults",    "longest-cut", "failover",   "discovery", "seed-nodes", "workload",
-    "min-ready", "roles",       "expendable", "system",    "may-lose",   "arbiter-zones"};
-
-/// A cluster as the command line describes it.
-struct ClusterRequest {
-  /// The path of a node's answer to GET /cluster/members. Empty if "nodes" is given.
-  std::string members;
-  /// Some of kClusterFlags with their values.
-  std::vector<std::pair<std::string, std::string>> flags;
-
-  std::optional<std::string> value(std::string_view flag) const;
-  /// Adds the discovery of a settings file, unless a flag gives it.
-  void add_discovery(const config::Settings& settings);
-};
 
 struct Zone {
   std::string name;
@@ -72,13 +51,6 @@ struct Cluster {
 
   std::size_t size() const { return model.members.size(); }
 };
-
-/// Returns a request for each size of "nodes=2..6" that is tested, the largest first. Without a range,
-/// returns only the given request. Throws BadInput.
-std::vector<ClusterRequest> requests_by_size(const ClusterRequest& request);
-
-/// Returns Study::system for a value of --system. Throws BadInput.
-std::string system_called(const std::string& name);
 
 /// Returns the largest cluster of a range. Throws BadInput, with the remedy.
 Cluster read_cluster(const ClusterRequest& request);

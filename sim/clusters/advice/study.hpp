@@ -14,9 +14,12 @@
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "sim/batch/plan.hpp"
+#include "sim/clusters/config/field_names.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::advice {
+
+using config::Field;
 
 /// `restart`: the members run in pods. These faults do not count in the safety step.
 enum class FaultKind : std::uint8_t { crash, pause, network, rollout, restart };
@@ -29,6 +32,7 @@ inline constexpr std::string_view kCutOffs[] = {"nobody", "hit", "all"};
 /// The parts of the user's goal.
 enum class Demand : std::uint8_t { failover, pause, cut };
 inline constexpr std::string_view kDemandFlags[] = {"failover", "longest-pause", "longest-cut"};
+Field field_of(Demand demand);
 /// The longest failover that the user accepts, and the pause and the cut that all members must survive.
 using Goal = std::map<Demand, Duration>;
 
@@ -142,6 +146,8 @@ struct Study {
   bool are_arbiters_assumed = false;
   /// The version of a database's manager, as --product takes it. Empty for the latest one.
   std::string product{};
+  /// Those of the front end that shows the advice. A plan does not store them.
+  config::FieldNames names{};
 
   /// In the largest cluster, without the newcomers.
   std::size_t members() const { return std::reduce(zones.begin(), zones.end()); }

@@ -31,9 +31,8 @@ constexpr Text kOfSizes{"{} or {} members", "{} o {} miembros"},
     kInSomeZones{"{} in {} zones", "{} en {} zonas"};
 constexpr Text kInItsZones{"{0} in {1} zones ({2})", "{0} en {1} zonas ({2})"};
 constexpr Text kInRollout{"{0}, {1} during a rollout", "{0}, {1} durante un despliegue"};
-constexpr Text kLeaseOutside{
-    "A lease service, if any, is outside of all zones (--lease-zone).",
-    "El servicio de concesiones, si lo hay, está fuera de las zonas (--lease-zone)."};
+constexpr Text kLeaseOutside{"A lease service, if any, is outside of all zones",
+                             "El servicio de concesiones, si lo hay, está fuera de las zonas"};
 constexpr Text kAllRolesCount{
     "Unless a strategy names a role, it counts all members: --strategies 'keep-majority(role=NAME)'",
     "Una estrategia cuenta a todos los miembros, salvo que nombre un rol: --strategies 'keep-majority(role=NAME)'"};
@@ -78,18 +77,19 @@ Study describe_study(const Campaign& campaign) {
   for (const Zone& zone : cluster.zones) study.zones.push_back(zone.members.size());
   study.title = cluster_title(cluster, study);
   study.system = cluster.system;
-  study.has_lease = study.is_lease_in_zone = cluster.lease_zone.has_value();
+  study.is_lease_in_zone = cluster.lease_zone.has_value();
+  study.has_lease = study.is_lease_in_zone || campaign.request.has_lease;
   study.times = campaign.times;
   study.goal = cluster.goal;
   study.restarts = cluster.restarts;
   study.lasting_roles = lasting_roles(cluster);
   // The user who chooses the pause of 45 s wants to be safe in it.
-  const bool has_long_pause = clusters::find_split(campaign.splits, "long-pause") != nullptr &&
-                              !campaign.request.value("longest-pause");
+  const bool has_long_pause =
+      clusters::find_split(campaign.splits, "long-pause") != nullptr && !cluster.goal.contains(Demand::pause);
   study.longest_pause = has_long_pause ? std::chrono::seconds{30} : cluster.longest_pause;
   study.assumed = cluster.assumed;
   if (!cluster.may_lose && !cluster.lease_zone && cluster.zones.size() > 1)
-    study.assumed.push_back(say(kLeaseOutside));
+    study.assumed.push_back(campaign.request.names.sentence(say(kLeaseOutside), Field::lease_zone));
   if (!cluster.model.telling_roles().empty()) study.assumed.push_back(say(kAllRolesCount));
   for (const UserText& text : cluster.model.assumed) study.assumed.push_back(say(kOfFile, text));
   return study;
@@ -100,11 +100,11 @@ void add_scenarios(const Campaign& campaign, const std::string& folder, batch::P
   for (const PlacedFault& placed : campaign.faults)
     for (const TrialScenario& one : placed.trials) {
       std::string path = fmt::format("{}#{}", request.members.empty() ? kNoFile : request.members, one.name);
-      for (const auto& [flag, value] : one.flags.empty() ? request.flags : one.flags)
-        if (flag != "failover") path += fmt::format("&{}={}", flag, value);
+      for (const auto& [field, value] : one.fields.empty() ? request.spelled() : one.fields)
+        if (field != Field::failover) path += fmt::format("&{}={}", key_of(field), value);
       if (!folder.empty())
         path = fmt::format("{}/{}{}.json", folder, one.name,
-                           one.flags.empty() ? "" : fmt::format(".of-{}", one.trial.size));
+                           one.fields.empty() ? "" : fmt::format(".of-{}", one.trial.size));
       plan.scenarios.push_back({path, to_pretty_json(one.scenario) + "\n"});
     }
 }
@@ -116,16 +116,18 @@ std::uint64_t seeds_for(const Campaign& campaign) {
   return members <= 12 ? 3 : members <= 24 ? 2 : 1;
 }
 
-/// Removes "&FLAG=VALUE" from the end of a name, as often as it is there.
-ClusterRequest take_flags(std::string& name) {
-  ClusterRequest request;
-  for (std::size_t at = name.size(); at-- > 0;)
-    for (const std::string_view flag : kClusterFlags)
-      if (name.compare(at, flag.size() + 2, fmt::format("&{}=", flag)) == 0) {
-        request.flags.emplace(request.flags.begin(), flag, name.substr(at + flag.size() + 2));
-        name.resize(at);
-      }
-  return request;
+/// Removes "&KEY=VALUE" from the end of a name, as often as it is there.
+TypedFields take_fields(std::string& name) {
+  TypedFields typed;
+  for (std::size_t at = name.size(); at-- > 0;) {
+    const std::size_t equals = name[at] == '&' ? name.find('=', at) : std::string::npos;
+    if (equals == std::string::npos) continue;
+    const auto field = config::field_with_key(std::string_view(name).substr(at + 1, equals - at - 1));
+    if (!field || *field > kLastScenarioField) continue;
+    typed.emplace(typed.begin(), *field, name.substr(equals + 1));
+    name.resize(at);
+  }
+  return typed;
 }
 
 /// The faults that can happen in the cluster, and whether each is tested whatever the user has chosen.
@@ -157,13 +159,13 @@ void add_smaller_sizes(const Catalogue& catalogue, Campaign& campaign) {
   }
   for (const ClusterRequest& request : sizes) {
     const Cluster cluster = read_cluster(request);
-    for (auto& [own, is_required] : possible_faults(catalogue, cluster, !request.value("faults"))) {
+    for (auto& [own, is_required] : possible_faults(catalogue, cluster, request.faults.empty())) {
       const auto all = std::ranges::find(campaign.faults, own.fault.name,
                                          [](const PlacedFault& placed) { return placed.fault.name; });
       if (all == campaign.faults.end()) continue;
       all->fault.per_year += own.fault.per_year / static_cast<double>(sizes.size());
       for (TrialScenario& one : own.trials) {
-        one.flags = request.flags;
+        one.fields = request.spelled();
         one.trial.size = cluster.size();
         all->trials.push_back(std::move(one));
       }
@@ -180,8 +182,8 @@ void add_smaller_sizes(const Catalogue& catalogue, Campaign& campaign) {
 
 Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
                       const std::vector<std::string>& names) {
-  const Catalogue catalogue = read_catalogue(request.value("faults").value_or(""), cluster.system);
-  const bool is_shipped = !request.value("faults");
+  const Catalogue catalogue = read_catalogue(request.faults, cluster.system);
+  const bool is_shipped = request.faults.empty();
   Campaign campaign{request, cluster, catalogue.times};
   std::vector<std::string> known;
   for (auto& [placed, is_required] : possible_faults(catalogue, cluster, is_shipped)) {
@@ -260,11 +262,12 @@ void add_present_settings(const std::vector<std::string>& sets, const std::vecto
 
 std::optional<Json> named_scenario(const std::string& path) {
   std::string name = path;
-  ClusterRequest request = take_flags(name);
+  const TypedFields typed = take_fields(name);
   const std::size_t hash = name.rfind('#');
   std::error_code none;
   if (hash == std::string::npos || hash == 0 || std::filesystem::exists(path, none)) return {};
-  if (!request.value("nodes")) request.members = name.substr(0, hash);
+  ClusterRequest request = cluster_request(typed);
+  if (!request.nodes) request.members = name.substr(0, hash);
   for (const ErlangFault& fault : erlang_faults())
     if (name == fmt::format("{}#{}", kErlangFile, fault.name) && request.members.empty()) {
       const Cluster cluster = read_cluster(request);

@@ -18,8 +18,8 @@ struct TrialScenario {
   std::string name;
   Trial trial;
   Json scenario;
-  /// In a range of sizes: the flags of this size. Otherwise empty.
-  std::vector<std::pair<std::string, std::string>> flags{};
+  /// In a range of sizes: the fields of this size. Otherwise empty.
+  TypedFields fields{};
 };
 
 /// A fault in one cluster. Its title has no placeholders, and its rate is that of the whole cluster.

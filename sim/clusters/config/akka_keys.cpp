@@ -21,7 +21,9 @@ constexpr Text kOtherDetector{"the cluster uses cluster.failure-detector instead
 constexpr Text kUndefined{"{0} needs the undefined {2:variable|variables} {1}",
                           "{0} necesita {2:una variable|variables} sin definir: {1}"};
 constexpr Text kUndefinedHint{"add --env NAME=VALUE, or name the file with the definition",
-                              "añada --env NOMBRE=VALOR, o indique el archivo con la definición"};
+                              "añada --env NOMBRE=VALOR, o indique el archivo con la definición"},
+    kDefineHint{"add the file with the definition, or write the value into a copy of this one",
+                "añada el archivo con la definición, o escriba el valor en una copia de este"};
 
 /// Source: apache/pekko, reference.conf of the modules cluster and cluster-tools.
 constexpr AkkaKey kAkkaKeys[] = {
@@ -100,8 +102,9 @@ std::string meant_key(std::string_view path) {
 
 class OtherKeys {
  public:
-  OtherKeys(const std::string& root, const std::set<std::string>& handled, Settings& settings)
-      : root_(root + "."), handled_(handled), settings_(settings) {}
+  OtherKeys(const std::string& root, const std::set<std::string>& handled, const FieldNames& names,
+            Settings& settings)
+      : root_(root + "."), handled_(handled), names_(names), settings_(settings) {}
 
   void walk(const Hocon& value, const std::string& path) {
     if (!value.missing.empty() && (handled_.contains(path) || (root_ + "cluster").starts_with(path) ||
@@ -110,7 +113,7 @@ class OtherKeys {
           warning_at(value.origin,
                      say(kUndefined, printable(last_key(path)),
                          printable(fmt::format("{}", fmt::join(value.missing, ", "))), value.missing.size()),
-                     say(kUndefinedHint)));
+                     say(names_.has(Field::env) ? kUndefinedHint : kDefineHint)));
     // A quoted key with dots is one key.
     for (const auto& [key, member] : value.members)
       walk(member, fmt::format("{0}{1}{2}{3}{2}", path, path.empty() ? "" : ".",
@@ -193,6 +196,7 @@ class OtherKeys {
 
   std::string root_;
   const std::set<std::string>& handled_;
+  const FieldNames& names_;
   Settings& settings_;
   std::set<std::string> listed_;
 };
@@ -224,8 +228,8 @@ std::optional<std::string> normal_value(const std::string& text, ValueKind kind)
 }
 
 void note_other_keys(const Hocon& all, const std::string& root, const std::set<std::string>& handled,
-                     Settings& settings) {
-  OtherKeys(root, handled, settings).walk(all, "");
+                     const FieldNames& names, Settings& settings) {
+  OtherKeys(root, handled, names, settings).walk(all, "");
 }
 
 }  // namespace netsplit::config

@@ -37,6 +37,6 @@ std::optional<std::string> normal_value(const std::string& text, ValueKind kind)
 /// Adds the cluster keys that are not in `handled` to `not_modelled` or `no_effect`. `root` is the path of
 /// the product's settings, and `handled` has whole paths.
 void note_other_keys(const Hocon& all, const std::string& root, const std::set<std::string>& handled,
-                     Settings& settings);
+                     const FieldNames& names, Settings& settings);
 
 }  // namespace netsplit::config

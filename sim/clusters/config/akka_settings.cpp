@@ -39,17 +39,19 @@ constexpr Text kStrategyNeeds{"this strategy needs {}, such as {}",
 constexpr Text kNoSuchClass{"{} does not have this class, so the cluster would not start",
                             "{} no tiene esta clase, así que el clúster no arrancaría"};
 constexpr Text kUseClass{"its resolver is \"{}\"", "su resolutor es \"{}\""};
-constexpr Text kCheckProduct{"check --product", "revise --product"};
-constexpr Text kOwnProviderHint{"netsplit models \"{}\". To choose its settings, run review --nodes N",
-                                "netsplit modela \"{}\". Para elegir sus ajustes, ejecute review --nodes N"};
+constexpr Text kCheckProduct{"check the version", "revise la versión"};
+constexpr Text kOwnProviderHint{"netsplit models \"{}\". To choose its settings, {}",
+                                "netsplit modela \"{}\". Para elegir sus ajustes, {}"},
+    kRunWithoutFile{"run review --nodes N", "ejecute review --nodes N"},
+    kDescribeCluster{"describe your cluster on the start page", "describa su clúster en la página de inicio"};
 constexpr Text kUnlessSet{"unless {} is set", "salvo que se defina {}"};
 constexpr Text kBareNumber{"a number without a unit means milliseconds",
                            "un número sin unidad son milisegundos"};
-constexpr Text kDefaultFor{"{} has its default, because {} is not set (--env).",
-                           "{} tiene su valor por defecto, porque {} no está definida (--env)."};
-constexpr Text kLacksVariable{"it needs {} (--env)", "necesita {} (--env)"};
-constexpr Text kProductDefaults{"Other keys have the defaults of {} (--product).",
-                                "Las demás claves tienen los valores por defecto de {} (--product)."};
+constexpr Text kDefaultFor{"{} has its default, because {} is not set",
+                           "{} tiene su valor por defecto, porque {} no está definida"};
+constexpr Text kLacksVariable{"it needs {}", "necesita {}"};
+constexpr Text kProductDefaults{"Other keys have the defaults of {}",
+                                "Las demás claves tienen los valores por defecto de {}"};
 /// By Family.
 constexpr Text kUsualVersions[] = {{"Pekko", "Pekko"},
                                    {"Akka 2.6.10 to 2.10.14", "Akka 2.6.10 a 2.10.14"},
@@ -84,8 +86,8 @@ constexpr Text kAeronTransport{
     "Aeron se comporta como los datagramas, que pasan en cuanto acaba un corte. No se modelan sus retransmisiones ni sus plazos."};
 constexpr Text kTlsTransport{"tls-tcp behaves like tcp. The TLS handshake takes no time.",
                              "tls-tcp se comporta como tcp. La negociación de TLS no lleva tiempo."};
-constexpr Text kArteryIsOn{"Artery is on, as by default since Akka 2.6 (--product)",
-                           "Artery está activado, como ocurre por defecto desde Akka 2.6 (--product)"};
+constexpr Text kArteryIsOn{"Artery is on, as by default since Akka 2.6",
+                           "Artery está activado, como ocurre por defecto desde Akka 2.6"};
 constexpr Text kUnknownTransport{"Artery has only tcp, tls-tcp or aeron-udp. netsplit assumes tcp",
                                  "Artery solo admite tcp, tls-tcp o aeron-udp. netsplit supone tcp"};
 constexpr Text kUnusableValue{"netsplit ignores this value of {}, and uses the default",
@@ -131,7 +133,7 @@ class AkkaReader {
       const TakeKey take_key = std::bind_front(&AkkaReader::take_leniently, this);
       read_discovery(all_, take_key, handled_, settings_);
       read_singleton_lease(all_, take_key, settings_);
-      note_other_keys(all_, root_, handled_, settings_);
+      note_other_keys(all_, root_, handled_, request_.names, settings_);
       require_key("static-quorum", "quorum-size", "3");
       require_key("lease-majority", "lease-implementation",
                   fmt::format("\"{}.coordination.lease.kubernetes\"", settings_.product.root()));
@@ -205,8 +207,10 @@ class AkkaReader {
     if (is_old)
       product.version = product.family == Family::akka ? Version{2, 5, kLatest} : Version{1, 4, kLatest};
     const bool has_version = product.version[0] != kLatest || product.is_erlang();
-    assume(has_version ? say(kProductDefaults, product.name())
-                       : say(kProductDefaults, kUsualVersions[static_cast<std::size_t>(product.family)]));
+    assume(request_.names.sentence(
+        has_version ? say(kProductDefaults, product.name())
+                    : say(kProductDefaults, kUsualVersions[static_cast<std::size_t>(product.family)]),
+        Field::product));
     if (is_old) assume(say(kOldForAutoDown));
     if (has_version && product.family == Family::akka && product.version >= Version{2, 10, 15})
       assume(say(kIndirectShare));
@@ -233,9 +237,12 @@ class AkkaReader {
       return fmt::format("{}", fmt::join(variables, ", "));
     };
     if (value->kind == Hocon::Kind::absent || value->kind == Hocon::Kind::unresolved) {
-      assume(say(kDefaultFor, key, names(value->missing.empty() ? value->optional : value->missing)));
+      assume(request_.names.sentence(
+          say(kDefaultFor, key, names(value->missing.empty() ? value->optional : value->missing)),
+          Field::env));
       if (value->kind == Hocon::Kind::unresolved && !key.ends_with("discovery-method"))
-        settings_.add_unread(std::string(key), value->origin, say(kLacksVariable, names(value->missing)));
+        settings_.add_unread(std::string(key), value->origin,
+                             request_.names.noted(say(kLacksVariable, names(value->missing)), Field::env));
       return {};
     }
     auto normal = value->kind == Hocon::Kind::text ? normal_value(value->text, kind) : std::nullopt;
@@ -275,7 +282,8 @@ class AkkaReader {
       choose_resolver(provider);
     } else if (!provider.ends_with("luster.NoDowning")) {
       settings_.unsupported = {std::string(kProviderKey), find(kProviderKey)->origin, "",
-                               say(kOwnProviderHint, product.resolver_class())};
+                               say(kOwnProviderHint, product.resolver_class(),
+                                   request_.names.is_command_line() ? kRunWithoutFile : kDescribeCluster)};
     }
     if (text_of(kAutoDownKey) == "off") take(kAutoDownKey);
     ignore(kAutoDownKey, say(kAutoDownIgnored));
@@ -287,7 +295,8 @@ class AkkaReader {
     if (!is_own && (provider.starts_with("akka.") || provider.starts_with("pekko.") ||
                     provider.starts_with("org.apache.pekko.")))
       refuse_at(find(kProviderKey)->origin, say(kNoSuchClass, product.name()),
-                product.has_resolver() ? say(kUseClass, product.resolver_class()) : say(kCheckProduct));
+                product.has_resolver() ? say(kUseClass, product.resolver_class())
+                                       : request_.names.noted(say(kCheckProduct), Field::product));
     if (!is_own) warn(kProviderKey, *find(kProviderKey), kSimilarProvider);
     else if (product.family == Family::akka_net) assume(say(kNetDiffers));
 
@@ -374,7 +383,8 @@ class AkkaReader {
       return assume_transport(say(kClassicTransport, kClassicRemoting));
     for (const char* classic : {"remote.netty", "remote.classic", "remote.enabled-transports"})
       if (const std::string path = root_ + "." + classic; all_.find(path) != nullptr)
-        settings_.no_effect.push_back({path, all_.find(path)->origin, "", say(kArteryIsOn)});
+        settings_.no_effect.push_back(
+            {path, all_.find(path)->origin, "", request_.names.noted(say(kArteryIsOn), Field::product)});
     const auto given = take_artery("transport", ValueKind::word);
     std::string transport = given.value_or(is_old ? "aeron-udp" : "tcp");
     for (char& letter : transport)

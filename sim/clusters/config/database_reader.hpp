@@ -60,7 +60,8 @@ class DatabaseEntries {
 };
 
 /// The readers behind database_settings().
-Settings patroni_settings(const std::vector<DatabaseFile>& files, const Product& product);
+Settings patroni_settings(const std::vector<DatabaseFile>& files, const Product& product,
+                          const FieldNames& names);
 Settings repmgr_settings(const std::vector<DatabaseFile>& files, const Product& product);
 Settings redis_settings(const std::vector<DatabaseFile>& files, const Product& product);
 

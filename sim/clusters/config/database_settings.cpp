@@ -129,7 +129,7 @@ void add_unread_file(const std::string& path, Settings& settings) {
     settings.warnings.add(warning_at({path}, say(kPartlyRead), live_settings_hint(settings.product.family)));
 }
 
-Settings database_settings(const std::vector<DatabaseFile>& files, const std::optional<Product>& product) {
+Settings database_settings(const std::vector<DatabaseFile>& files, const SettingsRequest& request) {
   const DatabaseFile& first = files.front();
   for (const DatabaseFile& file : files)
     if (file.family != first.family)
@@ -137,10 +137,9 @@ Settings database_settings(const std::vector<DatabaseFile>& files, const std::op
                 say(kTwoManagers, Product{file.family}.name(), printable(first.source.path),
                     Product{first.family}.name()),
                 say(kOneManagerHint));
-  const auto read = first.family == Family::patroni  ? patroni_settings
-                    : first.family == Family::repmgr ? repmgr_settings
-                                                     : redis_settings;
-  return read(files, product.value_or(Product{first.family}));
+  const Product product = request.product.value_or(Product{first.family});
+  if (first.family == Family::patroni) return patroni_settings(files, product, request.names);
+  return first.family == Family::repmgr ? repmgr_settings(files, product) : redis_settings(files, product);
 }
 
 }  // namespace netsplit::config

@@ -50,7 +50,7 @@ inline constexpr const char* kWholeFile = "*";
 void add_unread_file(const std::string& path, Settings& settings);
 
 /// Requires at least one file, and a product of their family if any. Throws BadInput.
-Settings database_settings(const std::vector<DatabaseFile>& files, const std::optional<Product>& product);
+Settings database_settings(const std::vector<DatabaseFile>& files, const SettingsRequest& request);
 
 struct DatabaseKey {
   enum class Kind : std::uint8_t {

@@ -16,17 +16,18 @@
 namespace netsplit::config {
 namespace {
 
-constexpr Text kOtpDefaults{"Other keys have the defaults of {} (--product).",
-                            "Las demás claves tienen los valores por defecto de {} (--product)."};
+constexpr Text kOtpDefaults{"Other keys have the defaults of {}",
+                            "Las demás claves tienen los valores por defecto de {}"};
 constexpr Text kRecentOtp{"Erlang/OTP 25 and later", "Erlang/OTP 25 y posteriores"};
 constexpr Text kOutsideKernel{"it belongs to the application kernel", "pertenece a la aplicación kernel"};
 constexpr Text kOverridden{"{}:{} overrides it", "prevalece {}:{}"};
 constexpr Text kPlaceholder{
     "{} is a placeholder or an expression, so netsplit uses its default",
     "{} es un marcador de plantilla o una expresión, así que netsplit usa su valor por defecto"};
-constexpr Text kUnsetVariable{
-    "{0} needs the variable {1}, so netsplit uses its default. Give it with --env {1}=VALUE",
-    "{0} necesita la variable {1}, así que netsplit usa su valor por defecto. Indíquela con --env {1}=VALOR"};
+constexpr Text kUnsetVariable{"{0} needs the variable {1}, so netsplit uses its default. {2}",
+                              "{0} necesita la variable {1}, así que netsplit usa su valor por defecto. {2}"};
+constexpr Text kGiveVariable{"Give it with --env {}=VALUE", "Indíquela con --env {}=VALOR"},
+    kWriteVariable{"Write its value into a copy of the file", "Escriba su valor en una copia del archivo"};
 constexpr Text kNotACount{"{} must be a whole number above 0, without a unit",
                           "{} debe ser un número entero mayor que 0, sin unidad"};
 constexpr Text kNotAChoice{"{} must be one of:{}", "{} debe ser uno de estos valores:{}"};
@@ -216,7 +217,9 @@ class ErlangReader {
         given != request_.variables.end())
       return given->second;
     if (fallback != std::string::npos) return variable.substr(fallback + 2);
-    warn(known.key, origin, say(kUnsetVariable, known.key, printable(variable)));
+    warn(known.key, origin,
+         say(kUnsetVariable, known.key, printable(variable),
+             say(request_.names.has(Field::env) ? kGiveVariable : kWriteVariable, printable(variable))));
     return {};
   }
 
@@ -270,8 +273,9 @@ Settings erlang_settings(const std::vector<SourceFile>& files, const SettingsReq
   for (const auto& [format, file] : ordered) reader.read(*file, format);
   settings.product = request.product.value_or(Product{reader.is_rabbit ? Family::rabbitmq : Family::erlang});
   const Product& product = settings.product;
-  settings.assumed.push_back(product.name() == "otp" ? say(kOtpDefaults, kRecentOtp)
-                                                     : say(kOtpDefaults, product.name()));
+  settings.assumed.push_back(request.names.sentence(
+      product.name() == "otp" ? say(kOtpDefaults, kRecentOtp) : say(kOtpDefaults, product.name()),
+      Field::product));
   // RabbitMQ's start script sets both.
   if (product.family == Family::rabbitmq) settings.parameters.values.emplace("beam.zdbbl", "128000KiB");
   if (product.family == Family::rabbitmq || product.is_before(Family::erlang, {25, 0, 0}))

@@ -28,12 +28,12 @@ constexpr Text kOnlyDynamic{
         "Los archivos aún tienen los valores del clúster en marcha. Para asegurarse, indique también la salida de patronictl show-config."},
     kNoWatchdog{"There is no watchdog, because watchdog.mode is not required.",
                 "No hay watchdog, porque watchdog.mode no vale required."},
-    kPatroniVersion{"The cluster runs Patroni 4 (--product).", "El clúster usa Patroni 4 (--product)."},
+    kPatroniVersion{"The cluster runs Patroni 4", "El clúster usa Patroni 4"},
     kUnreadValue{"{} has no plain value here. Look for an unclosed quote above it",
                  "{} no tiene aquí un valor simple. Busque más arriba unas comillas sin cerrar"},
     kOneStore{
-        "this names one address of etcd, so the runs have one member. If etcd has more, name their zones with --arbiter-zones",
-        "aquí figura una sola dirección de etcd, así que las ejecuciones tienen un miembro. Si tiene más, indique sus zonas con --arbiter-zones"},
+        "this names one address of etcd, so the runs have one member. If etcd has more, name their zones in {}",
+        "aquí figura una sola dirección de etcd, así que las ejecuciones tienen un miembro. Si tiene más, indique sus zonas en {}"},
     kOperatorStore{"the operator keeps the leader key in Kubernetes, and netsplit models only etcd",
                    "el operador guarda la clave de líder en Kubernetes, y netsplit solo modela etcd"},
     kReviewSource{"review the cluster that this one follows", "revise el clúster al que sigue este"},
@@ -132,7 +132,7 @@ class PatroniReader {
     }
   }
 
-  Settings read() {
+  Settings read(const FieldNames& names) {
     has_live_values_ = std::ranges::any_of(files_, [](const File& file) { return file.is_live(); });
     for (std::size_t f = 0; f < files_.size(); ++f) add(files_[f], -static_cast<int>(f));
     Settings& settings = entries_.settings;
@@ -143,10 +143,12 @@ class PatroniReader {
       refusal = {"standby_cluster", refusal->origin, "", say(kReviewSource)};
     if (!has_live_values_) settings.assumed.push_back(say(kOnlyBootstrap));
     if (!entries_.value("watchdog.mode").starts_with("require")) settings.assumed.push_back(say(kNoWatchdog));
-    if (settings.product.version[0] == kLatest) settings.assumed.push_back(say(kPatroniVersion));
+    if (settings.product.version[0] == kLatest)
+      settings.assumed.push_back(names.sentence(say(kPatroniVersion), Field::product));
     if (settings.product.version < kAdjustingPatroni) settings.parameters.values[kAdjustsTimers] = "false";
     if (settings.arbiters && settings.arbiters->number == 1)
-      settings.warnings.add(warning_at(settings.arbiters->source.origin, say(kOneStore)));
+      settings.warnings.add(
+          warning_at(settings.arbiters->source.origin, say(kOneStore, names.of(Field::arbiter_zones))));
     return entries_.finish(patroni_lookup);
   }
 
@@ -306,8 +308,9 @@ class PatroniReader {
 
 bool has_patroni_section(const std::vector<YamlValue>& values) { return wrapping_of(values).has_value(); }
 
-Settings patroni_settings(const std::vector<DatabaseFile>& files, const Product& product) {
-  return PatroniReader(files, product).read();
+Settings patroni_settings(const std::vector<DatabaseFile>& files, const Product& product,
+                          const FieldNames& names) {
+  return PatroniReader(files, product).read(names);
 }
 
 }  // namespace netsplit::config

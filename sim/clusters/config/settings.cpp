@@ -13,13 +13,13 @@ namespace {
 
 constexpr Text kUnsupported{"netsplit does not model this {}, so it cannot predict which nodes survive",
                             "netsplit no modela este {}, así que no puede predecir qué nodos sobreviven"};
-constexpr Text kDatabaseUnread{
-    "the settings of a database are not used here. Give them alone to review",
-    "aquí no se usan los ajustes de una base de datos. Páselos por separado a review"};
+constexpr Text kDatabaseUnread{"the settings of a database are not used here. Review them separately",
+                               "aquí no se usan los ajustes de una base de datos. Revíselos por separado"};
 constexpr Text kTwoSystems{"these are settings of Erlang, but {} has settings of Akka or Pekko",
                            "estos ajustes son de Erlang, pero {} tiene ajustes de Akka o Pekko"};
 constexpr Text kTwoSystemsHint{"name the files of one cluster, or choose one with --product",
-                               "indique los archivos de un solo clúster, o elija uno con --product"};
+                               "indique los archivos de un solo clúster, o elija uno con --product"},
+    kOneSystemHint{"choose the files of one cluster", "elija los archivos de un solo clúster"};
 
 }  // namespace
 
@@ -69,7 +69,7 @@ Settings read_settings(const SettingsRequest& request) {
   if (is_erlang && !sources.akka_file.empty()) {
     if (!request.product)
       refuse_at({sources.erlang.front().path}, say(kTwoSystems, printable(sources.akka_file)),
-                say(kTwoSystemsHint));
+                say(request.names.has(Field::product) ? kTwoSystemsHint : kOneSystemHint));
     is_erlang = request.product->is_erlang();
   }
   if (sources.hocon.empty() && !sources.files.empty())
@@ -94,10 +94,12 @@ Settings read_settings(const SettingsRequest& request) {
   if (const auto& wrapper = sources.wrapper;
       wrapper && sources.databases.empty() && sources.files.size() == sources.unused.size())
     refuse_at({wrapper->source.path}, say(kWrapperUnread), live_settings_hint(wrapper->family));
-  Settings settings = is_database ? database_settings(sources.databases, request.product)
-                      : is_erlang
-                          ? erlang_settings(sources.erlang, {{}, request.product, sources.options.variables})
-                          : akka_settings(sources.hocon, request, sources.options);
+  Settings settings = is_database ? database_settings(sources.databases, request)
+                      : is_erlang ? erlang_settings(sources.erlang, {.paths = {},
+                                                                     .product = request.product,
+                                                                     .variables = sources.options.variables,
+                                                                     .names = request.names})
+                                  : akka_settings(sources.hocon, request, sources.options);
   settings.files = std::move(sources.files);
   settings.warnings.add(sources.warnings);
   for (const KeyNote& note : sources.unread)

@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/clusters/config/field_names.hpp"
 #include "sim/clusters/config/hocon.hpp"
 #include "sim/clusters/config/product.hpp"
 
@@ -109,6 +110,7 @@ struct SettingsRequest {
   std::vector<std::string> defines{};
   /// Without it, the files of databases count as files without cluster settings.
   bool reads_databases = false;
+  FieldNames names{};
 };
 
 /// Throws BadInput.

@@ -32,8 +32,8 @@ constexpr Text kWriteHocon{
     "indique el application.conf que recibe realmente su programa, o la salida de `helm template`"};
 constexpr Text kIsEtcd{"netsplit does not read the settings of etcd", "netsplit no lee los ajustes de etcd"};
 constexpr Text kIsEtcdHint{
-    "the protocol raft has its heartbeat-interval, election-timeout and pre-vote. Try: run raft/leader-dies --set raft.election-timeout=500ms",
-    "el protocolo raft tiene sus heartbeat-interval, election-timeout y pre-vote. Pruebe: run raft/leader-dies --set raft.election-timeout=500ms"};
+    "the protocol raft has its heartbeat-interval, election-timeout and pre-vote. Try the scenario raft/leader-dies with raft.election-timeout=500ms",
+    "el protocolo raft tiene sus heartbeat-interval, election-timeout y pre-vote. Pruebe el escenario raft/leader-dies con raft.election-timeout=500ms"};
 constexpr Text kIsTemplate{"this is a template, and netsplit does not fill in its values",
                            "esto es una plantilla, y netsplit no rellena sus valores"};
 constexpr Text kIsEncoded{"netsplit does not read {}, which is encoded in Base64",
@@ -48,7 +48,7 @@ constexpr Text kNamesFile{"netsplit does not open the file of -D{}. Make sure th
                           "netsplit no abre el archivo de -D{}. Asegúrese de indicarlo también"};
 constexpr Text kForcedKey{"netsplit does not read variables that begin with CONFIG_FORCE_",
                           "netsplit no lee las variables que empiezan por CONFIG_FORCE_"};
-constexpr Text kForcedKeyHint{"write them as -D flags", "escríbalas como opciones -D"};
+constexpr Text kForcedKeyHint{"write them as -D flags of the JVM", "escríbalas como opciones -D de la JVM"};
 constexpr Text kMaybeSpring{
     "these are Spring's settings. netsplit assumes that your code passes them to the actor system",
     "estos ajustes son de Spring. netsplit supone que su código se los pasa al sistema de actores"};

@@ -12,7 +12,7 @@ namespace netsplit::incident {
 namespace {
 
 constexpr Text kSourceWriters{"Writers: {}.", "Autores: {}."}, kSourceIs{"{} is {}", "{} es {}"},
-    kNextSource{"{}; {}", "{}; {}"}, kMoreSources{"{}; {} more (--details)", "{}; {} más (--details)"};
+    kNextSource{"{}; {}", "{}; {}"}, kMoreSources{"{}; {} more", "{}; {} más"};
 constexpr Text kSharedSource{
     "{0} has the lines of {1}. {2} {2:line there names|lines there name} no writer. Export the name of the pod, or one file for each node.",
     "{0} tiene las líneas de {1}. {2} {2:línea no nombra|líneas no nombran} a su autor. Exporte el nombre del pod, o un archivo por nodo."};
@@ -66,7 +66,8 @@ UserText doubt_about_successor(const logs::Logs& logs, const Period& period) {
 
 }  // namespace
 
-std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details) {
+std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details,
+                                       const config::FieldNames& fields) {
   constexpr std::size_t kMostSources = 6;
   const std::vector<std::string> names = names_in(logs);
   std::vector<UserText> sentences;
@@ -84,7 +85,8 @@ std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details)
     writers = writers.empty() ? say(kSourceIs, name, nodes)
                               : say(kNextSource, writers, say(kSourceIs, name, nodes));
   }
-  if (listed > kMostSources && !has_details) writers = say(kMoreSources, writers, listed - kMostSources);
+  if (listed > kMostSources && !has_details)
+    writers = fields.noted(say(kMoreSources, writers, listed - kMostSources), config::Field::details);
   if (!writers.empty()) sentences.push_back(say(kSourceWriters, writers));
   return sentences;
 }

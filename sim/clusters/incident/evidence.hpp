@@ -3,13 +3,15 @@
 
 #include <vector>
 
+#include "sim/clusters/config/field_names.hpp"
 #include "sim/clusters/incident/incident.hpp"
 
 namespace netsplit::incident {
 
 /// Says which node each source was taken for, and which sources have lines without a writer. Without
 /// `has_details`, it names only the first few.
-std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details);
+std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details,
+                                       const config::FieldNames& fields);
 
 /// Says why the lines cannot show whether two singletons existed in the period. Empty if they can, or if no
 /// singleton has moved.

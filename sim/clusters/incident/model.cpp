@@ -14,16 +14,15 @@ namespace {
 
 constexpr Text kLogsWin{"The logs state {} = {}. That overrides the settings file.",
                         "Los registros indican {} = {}, que prevalece sobre el archivo de ajustes."};
-constexpr Text kGuessedStrategy{"The strategy is {}. No line states it (--config).",
-                                "La estrategia es {}. Ninguna línea la indica (--config)."};
-constexpr Text kNoDowningLogged{
-    "No resolver downs members. No line shows one (--config).",
-    "Ningún resolutor da de baja a los miembros. Ninguna línea muestra uno (--config)."};
-constexpr Text kGuessedWait{"{} is {}. No line states it, but the times allow it (--config).",
-                            "{} vale {}. Ninguna línea lo indica, pero las horas lo permiten (--config)."};
+constexpr Text kGuessedStrategy{"The strategy is {}. No line states it",
+                                "La estrategia es {}. Ninguna línea la indica"};
+constexpr Text kNoDowningLogged{"No resolver downs members. No line shows one",
+                                "Ningún resolutor da de baja a los miembros. Ninguna línea muestra uno"};
+constexpr Text kGuessedWait{"{} is {}. No line states it, but the times allow it",
+                            "{} vale {}. Ninguna línea lo indica, pero las horas lo permiten"};
 constexpr Text kDefaultSettings{
-    "Settings that the logs do not show have their defaults. The inferred times depend on them (--config).",
-    "Los ajustes que no aparecen en los registros tienen su valor por defecto. Las horas deducidas dependen de ellos (--config)."};
+    "Settings that the logs do not show have their defaults. The inferred times depend on them",
+    "Los ajustes que no aparecen en los registros tienen su valor por defecto. Las horas deducidas dependen de ellos"};
 constexpr Text kGuessedOldest{"{} is the oldest member, or the referee. No line states it.",
                               "«{}» es el miembro más antiguo, o el árbitro. Ninguna línea lo indica."};
 constexpr Text kNoSingletonLease{
@@ -98,7 +97,7 @@ std::vector<Model> with_guessed_strategies(const Model& known, const Incident& i
     Model& model = models.emplace_back(known);
     model.parameters = config::with_strategy(known.parameters, strategy);
     if (strategy != "auto-down")
-      model.assumed.push_back(strategy == "none" ? say(kNoDowningLogged) : say(kGuessedStrategy, strategy));
+      model.guessed.push_back(strategy == "none" ? say(kNoDowningLogged) : say(kGuessedStrategy, strategy));
   }
   return models;
 }
@@ -112,7 +111,7 @@ void add_guessed_waits(Model model, const Incident& incident, std::vector<Model>
   const std::string value = fmt::format("{}s", wait.value_or(10));
   (is_auto_down ? model.parameters.of_strategy[std::string(config::kAutoDownKey)]
                 : model.parameters.values[config::kStableAfter]) = value;
-  model.assumed.push_back(say(kGuessedWait, is_auto_down ? config::kAutoDownKey : "stable-after", value));
+  model.guessed.push_back(say(kGuessedWait, is_auto_down ? config::kAutoDownKey : "stable-after", value));
   models.push_back(std::move(model));
 }
 
@@ -177,7 +176,7 @@ double Model::patience() const {
 std::vector<Model> models_for(const Incident& incident, const logs::Logs& logs,
                               const std::optional<config::Settings>& settings) {
   Model known{settings ? settings->parameters : config::Parameters{}};
-  if (!settings) known.assumed.push_back(say(kDefaultSettings));
+  if (!settings) known.guessed.push_back(say(kDefaultSettings));
   if (known.parameters.values.erase(config::kUseLease) > 0) known.assumed.push_back(say(kNoSingletonLease));
   if (incident.is_erlang) return erlang_models(known, incident, logs);
   if (settings && !settings->role.empty()) known.assumed.push_back(say(kAllHaveRole));

@@ -15,6 +15,8 @@ struct Model {
   NodeId oldest{0};
   std::optional<NodeId> referee{};
   std::vector<UserText> assumed{};
+  /// The assumptions that a settings file would settle, without their full stops.
+  std::vector<UserText> guessed{};
   /// The runs with other settings have one, as those of `review` do.
   bool has_singleton = false;
 

@@ -5,6 +5,9 @@
 #include <cmath>
 #include <iterator>
 
+#include "sim/base/invariant.hpp"
+#include "sim/base/parse_number.hpp"
+#include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/incident/evidence.hpp"
 #include "sim/clusters/logs/clocks.hpp"
@@ -19,31 +22,33 @@ constexpr Text kNotATime{"{} is not a time", "{} no es una hora"};
 constexpr Text kNotATimeHint{
     "write 02:10, 02:10:38 or 2026-03-14T02:10:38, by the clock of the timeline",
     "escriba 02:10, 02:10:38 o 2026-03-14T02:10:38, según el reloj de la cronología"};
+constexpr Text kClockForm{"write NODE=TIME, such as shop-2=1h or shop-2=-7s",
+                          "escriba NODO=TIEMPO, como shop-2=1h o shop-2=-7s"};
+constexpr Text kMemberCount{"write a whole number of at most {}", "escriba un número entero no mayor que {}"};
 constexpr Text kNoSuchLog{"there is no log of {}. The nodes with a log are {}",
                           "no hay ningún registro de {}. Los nodos con registro son {}"};
 constexpr Text kEndedEarly{"the incident begins only at {}", "el incidente no empieza hasta las {}"};
 constexpr Text kOtherSystem{"these settings are for another product than the logs",
                             "estos ajustes son de un producto distinto al de los registros"};
 constexpr Text kSkewed{
-    "The clock of {} is {} {}. Simpler faults fit then, so its times were corrected (--clock).",
-    "El reloj de «{}» va {} {}. Así encajan fallos más sencillos, y sus horas se han corregido (--clock)."};
+    "The clock of {} is {} {}. Simpler faults fit then, so its times were corrected",
+    "El reloj de «{}» va {} {}. Así encajan fallos más sencillos, y sus horas se han corregido"};
 constexpr Text kFast{"ahead", "adelantado"}, kSlow{"behind", "atrasado"};
 constexpr Text kIsExcerpt{"The logs are excerpts, so a missing line proves nothing.",
                           "Los registros son extractos, así que la falta de una línea no prueba nada."};
-constexpr Text kIsComplete{"Each given log is complete. If lines are missing, add --excerpt.",
-                           "Cada registro aportado está completo. Si faltan líneas, añada --excerpt."};
+constexpr Text kIsComplete{"Each given log is complete. If lines are missing, {}.",
+                           "Cada registro aportado está completo. Si faltan líneas, {}."};
 constexpr Text kLinesState{"The logs show that {} {}.", "Los registros muestran que {} {}."};
-constexpr Text kOnlyNamed{"At the start, the cluster had only these {} members: {} (--nodes).",
-                          "Al principio, el clúster solo tenía estos {} miembros: {} (--nodes)."};
+constexpr Text kOnlyNamed{"At the start, the cluster had only these {} members: {}",
+                          "Al principio, el clúster solo tenía estos {} miembros: {}"};
 constexpr Text kTickUncertain{
     "A silent fault may have begun up to {} earlier or later, because of the ticks. It may have ended long before the nodes connected again.",
     "Un fallo silencioso pudo empezar hasta {} antes o después, debido a los ticks. Pudo terminar mucho antes de que los nodos se reconectaran."};
 constexpr Text kNoRabbit{
     "The runs have only Erlang's connections, without RabbitMQ's reaction.",
     "Las ejecuciones solo incluyen las conexiones de Erlang, sin la reacción de RabbitMQ."};
-constexpr Text kOnlyUntil{
-    "The incident is long, so only the lines until {} were compared (--from).",
-    "El incidente es largo, así que solo se compararon las líneas hasta las {} (--from)."};
+constexpr Text kOnlyUntil{"The incident is long, so only the lines until {} were compared",
+                          "El incidente es largo, así que solo se compararon las líneas hasta las {}"};
 constexpr Text kCutShort{
     "The search reached its limit, so it may have missed faults that fit.",
     "La búsqueda alcanzó su límite, así que puede haber pasado por alto fallos que encajan."};
@@ -73,12 +78,26 @@ std::vector<UserText> missing_logs(const logs::Logs& logs, std::size_t members) 
   return gaps;
 }
 
-/// A time without a date is the nearest one to `near`.
-std::optional<double> typed_time(const std::string& flag, const std::string& text, double near,
-                                 bool has_dates) {
-  if (text.empty()) return {};
+/// Nothing for an empty text.
+std::optional<logs::Timestamp> typed_time(Field field, const std::string& text,
+                                          const config::FieldNames& names) {
   const auto stamp = logs::first_timestamp(std::ranges::count(text, ':') == 1 ? text + ":00" : text);
-  if (!stamp) throw BadInput(flag, say(kNotATime, shown(text)), say(kNotATimeHint));
+  if (!stamp && !text.empty()) throw names.error(field, say(kNotATime, shown(text)), say(kNotATimeHint));
+  return stamp;
+}
+
+std::pair<std::string, double> typed_clock(const std::string& text, const config::FieldNames& names) {
+  const std::size_t equals = text.rfind('=');
+  const std::string time = text.substr(equals + 1);
+  const auto read = parse_quantity(time.substr(time.starts_with('+') ? 1 : 0), {Unit::duration, true});
+  if (equals == std::string::npos || !std::holds_alternative<Quantity>(read))
+    throw names.error(Field::clock, say(kClockForm));
+  return {text.substr(0, equals), advice::in_seconds(duration_of(std::get<Quantity>(read)))};
+}
+
+/// A time without a date is the nearest one to `near`.
+std::optional<double> time_in_logs(const std::optional<logs::Timestamp>& stamp, double near, bool has_dates) {
+  if (!stamp) return {};
   const double time = stamp->seconds - stamp->zone.value_or(0);
   return time + logs::kDay * (stamp->day && has_dates ? *stamp->day : std::round((near - time) / logs::kDay));
 }
@@ -93,7 +112,7 @@ logs::ClockOffsets given_clocks(const ReplayRequest& request, const logs::Logs& 
       known += (known.empty() ? "" : ", ") + printable(logs.nodes[n].name);
       if (logs.nodes[n].name == name || logs.nodes[n].address == name) found = NodeId{n};
     }
-    if (!found) throw BadInput("--clock", say(kNoSuchLog, shown(name), known));
+    if (!found) throw request.names.error(Field::clock, say(kNoSuchLog, shown(name), known));
     offsets[*found] = ahead;
   }
   return offsets;
@@ -108,8 +127,9 @@ class Replayer {
     if (request_.settings &&
         request_.settings->product.is_erlang() != config::Product{logs_.family}.is_erlang() &&
         !logs_.events.empty())
-      throw BadInput("--config", say(kOtherSystem));
-    logs::align_zones(given_clocks(request_, logs_), logs_);
+      throw request_.names.error(Field::config, say(kOtherSystem));
+    replay_.names = request_.names;
+    logs::align_zones(given_clocks(request_, logs_), logs_, request_.names);
     // Times without a date lie in the first years after 1970.
     replay_.has_dates = !logs_.events.empty() && logs_.events.back().time > 3000 * logs::kDay;
     replay_.is_utc = std::ranges::any_of(logs_.nodes, &logs::LogNode::has_zone);
@@ -117,14 +137,15 @@ class Replayer {
     for (const logs::Event& event : logs_.events) insert(replay_.sources, logs_.files[event.file]);
     const auto period = choose_period();
     const auto ended = replay_.ended =
-        typed_time("--ended", request_.ended, period.value_or(Period{}).until, replay_.has_dates);
+        time_in_logs(request_.ended, period.value_or(Period{}).until, replay_.has_dates);
     // Members can notice a fault after its end.
     if (period && ended && *ended < period->from - kQuietBetween)
-      throw BadInput("--ended", say(kEndedEarly, logs::clock_text(period->from)));
+      throw request_.names.error(Field::ended, say(kEndedEarly, logs::clock_text(period->from)));
     if (period) infer(*period, ended);
     else judge_calm_logs();
     add_harm(period);
-    std::ranges::copy(source_sentences(logs_, request_.has_details), std::back_inserter(replay_.assumed));
+    std::ranges::copy(source_sentences(logs_, request_.has_details, request_.names),
+                      std::back_inserter(replay_.assumed));
     for (const logs::Event& event : replay_.incident.events) replay_.places.push_back(place_of(event, logs_));
     replay_.unknown_warnings = logs_.unknown_warnings;
     if (logs_.unknown_warnings > 0) replay_.first_unknown = place_of(logs_.first_unknown, logs_);
@@ -137,19 +158,21 @@ class Replayer {
  private:
   /// Logs without an incident show no fault only if they are whole, and have no sign of one.
   void judge_calm_logs() {
+    std::vector<UserText> missing = missing_logs(logs_, request_.nodes);
+    const bool is_whole = !logs_.lacks_lines && !request_.is_excerpt && missing.empty();
+    const auto has = [&](Kind kind) {
+      return std::ranges::count(logs_.events, kind, &logs::Event::kind) > 0;
+    };
     const bool has_signs = has_signs_of_trouble(logs_);
-    replay_.gaps = missing_logs(logs_, request_.nodes);
-    const bool is_whole = !logs_.lacks_lines && !request_.is_excerpt && replay_.gaps.empty();
-    replay_.is_calm_but_incomplete = !has_signs && !is_whole;
-    if (has_signs) replay_.gaps.clear();
-    replay_.has_only_failed_connections =
-        has_signs && is_whole && std::ranges::all_of(logs_.events, &logs::Event::has_time) &&
-        std::ranges::none_of(logs_.events,
-                             [](const logs::Event& e) { return e.kind == Kind::unreachable; }) &&
-        std::ranges::any_of(logs_.events, [](const logs::Event& e) {
-          return e.kind == Kind::refused || e.kind == Kind::reset;
-        });
-    if (has_signs || replay_.is_calm_but_incomplete) replay_.finding = Finding::too_little;
+    if (!has_signs && is_whole) return;
+    replay_.finding = Finding::too_little;
+    if (!has_signs) {
+      replay_.shortfall = Shortfall::calm_but_incomplete;
+      replay_.gaps = std::move(missing);
+    } else if (is_whole && std::ranges::all_of(logs_.events, &logs::Event::has_time) &&
+               !has(Kind::unreachable) && (has(Kind::refused) || has(Kind::reset))) {
+      replay_.shortfall = Shortfall::only_failed_connections;
+    }
   }
 
   void add_harm(const std::optional<Period>& period) {
@@ -172,9 +195,8 @@ class Replayer {
   /// one.
   std::optional<Period> choose_period() {
     const double last = logs_.events.empty() ? 0 : logs_.events.back().time;
-    const auto from = typed_time("--from", request_.from, last - logs::kDay / 3, replay_.has_dates);
-    const auto until =
-        typed_time("--until", request_.until, from ? *from + logs::kDay / 2 : last, replay_.has_dates);
+    const auto from = time_in_logs(request_.from, last - logs::kDay / 3, replay_.has_dates);
+    const auto until = time_in_logs(request_.until, from ? *from + logs::kDay / 2 : last, replay_.has_dates);
     shown_ = {from.value_or(1), until ? *until + 1 : last + kQuietBetween};
     std::vector<Period> periods = troubled_periods(events_in(logs_.events, shown_));
     if (periods.empty()) return {};
@@ -215,7 +237,8 @@ class Replayer {
             events.empty() ? period.from : events[std::min(events.size(), kMostComparedEvents) - 1].time;
         until < period.until) {
       period.until = until;
-      replay_.assumed.push_back(say(kOnlyUntil, logs::clock_text(until)));
+      replay_.assumed.push_back(
+          request_.names.sentence(say(kOnlyUntil, logs::clock_text(until)), Field::from));
     }
     replay_.finding = Finding::too_large;
     if (events_in(events, period).size() > 2 * kMostComparedEvents) return;
@@ -267,8 +290,10 @@ class Replayer {
       return logs::shift_clocks(skews, logs_);
     }
     for (const auto& [node, ahead] : skews)
-      replay_.assumed.push_back(say(kSkewed, logs_.nodes[node.index()].name, logs::span_text(std::abs(ahead)),
-                                    ahead > 0 ? kFast : kSlow));
+      replay_.assumed.push_back(
+          request_.names.sentence(say(kSkewed, logs_.nodes[node.index()].name,
+                                      logs::span_text(std::abs(ahead)), ahead > 0 ? kFast : kSlow),
+                                  Field::clock));
     replay_.incident = std::move(incident);
     found = std::move(other);
   }
@@ -276,13 +301,17 @@ class Replayer {
   void add_assumptions(const Found& found) {
     const Incident& incident = replay_.incident;
     std::vector<UserText>& assumed = replay_.assumed;
-    assumed.push_back(say(incident.is_excerpt ? kIsExcerpt : kIsComplete));
+    assumed.push_back(
+        say(incident.is_excerpt ? kIsExcerpt : kIsComplete, request_.names.instruction(Field::excerpt)));
     if (const NodeSet first = incident.present(incident.period.from); !incident.knows_size)
-      assumed.push_back(say(kOnlyNamed, first.size(), logs::nodes_text(first, incident.names)));
+      assumed.push_back(request_.names.sentence(
+          say(kOnlyNamed, first.size(), logs::nodes_text(first, incident.names)), Field::nodes));
     if (found.is_cut_short) assumed.push_back(say(kCutShort));
     if (logs_.family == config::Family::rabbitmq) assumed.push_back(say(kNoRabbit));
     if (replay_.best() == nullptr) return;
     const Model& model = replay_.best()->ties.front().model;
+    for (const UserText& guess : model.guessed)
+      assumed.push_back(request_.names.sentence(guess, Field::config));
     assumed.insert(assumed.end(), model.assumed.begin(), model.assumed.end());
     const bool has_timeout = incident.has(Kind::timeout);
     if (incident.is_erlang && has_timeout)
@@ -308,6 +337,22 @@ class Replayer {
 
 }  // namespace
 
+void ReplayRequest::set(Field field, const std::string& text) {
+  switch (field) {
+    case Field::from: from = typed_time(field, text, names); break;
+    case Field::until: until = typed_time(field, text, names); break;
+    case Field::ended: ended = typed_time(field, text, names); break;
+    case Field::clock: clocks.push_back(typed_clock(text, names)); break;
+    case Field::excerpt: is_excerpt = true; break;
+    case Field::details: has_details = true; break;
+    default:
+      INVARIANT(field == Field::nodes, "the field describes logs");
+      nodes = parse_number<std::size_t>(text).value_or(clusters::kMostModelled + 1);
+      if (nodes > clusters::kMostModelled)
+        throw names.error(field, say(kMemberCount, clusters::kMostModelled));
+  }
+}
+
 Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner) {
   return Replayer(std::move(logs), request, runner).run();
 }
@@ -319,13 +364,17 @@ void check_logs(logs::Logs& logs, const logs::LogFiles& files, const ReplayReque
   constexpr Text kReplayNoLinesHint{
       "docs/reference/replay.md lists the messages. For a settings file, use `review`",
       "docs/reference/replay.md enumera los mensajes. Para un archivo de ajustes, use `review`"};
+  constexpr Text kChooseOtherFiles{
+      "choose the logs of such a cluster, or a settings file such as application.conf, vm.args, patroni.yml or redis.conf",
+      "elija los registros de uno de esos clústeres, o un archivo de ajustes como application.conf, vm.args, patroni.yml o redis.conf"};
   constexpr Text kReplaySettings{"The cluster ran with the settings in {}.",
                                  "El clúster usaba los ajustes de {}."};
   constexpr Text kReplayOwnProvider{
       "netsplit does not model this downing provider. The runs repeat its downings from the logs.",
       "netsplit no modela este proveedor de bajas. Las ejecuciones repiten las bajas de los registros."};
-  if (logs.events.empty() && logs.nodes.empty())
-    throw BadInput("replay", say(kReplayNoLines, logs.lines), say(kReplayNoLinesHint));
+  if (const bool has_commands = request.names.is_command_line(); logs.events.empty() && logs.nodes.empty())
+    throw BadInput(has_commands ? "replay" : "", say(kReplayNoLines, logs.lines),
+                   say(has_commands ? kReplayNoLinesHint : kChooseOtherFiles));
   if (request.settings)
     logs.assumed.push_back(say(kReplaySettings, fmt::format("{}", fmt::join(files.settings, ", "))));
   if (request.settings && request.settings->unsupported) logs.assumed.push_back(say(kReplayOwnProvider));

@@ -11,21 +11,35 @@
 #include "sim/clusters/incident/explanations.hpp"
 #include "sim/clusters/incident/what_if.hpp"
 #include "sim/clusters/logs/read_logs.hpp"
+#include "sim/clusters/logs/timestamp.hpp"
 
 namespace netsplit::incident {
 
+using config::Field;
+
 struct ReplayRequest {
+  config::FieldNames names{};
   std::optional<config::Settings> settings{};
   /// The number of members, or 0.
   std::size_t nodes = 0;
   bool is_excerpt = false, has_details = false;
-  /// As the user typed them: "02:10", "2026-03-14 02:10:38". They may be empty.
-  std::string from{}, until{}, ended{};
+  /// The logs give the date of a time that has none.
+  std::optional<logs::Timestamp> from{}, until{}, ended{};
   /// Names of nodes, with the seconds by which their clocks are ahead.
   std::vector<std::pair<std::string, double>> clocks{};
+
+  /// Reads one value as a user types it. Requires `nodes` or a field of logs. Throws BadInput.
+  void set(Field field, const std::string& text);
 };
 
 enum class Finding : std::uint8_t { fits, ties, nothing_fits, no_fault, too_little, too_large };
+
+/// Why the logs are not enough for a search.
+enum class Shortfall : std::uint8_t {
+  few_lines,
+  calm_but_incomplete,      ///< the lines show no trouble, but a log is damaged, missing or an excerpt
+  only_failed_connections,  ///< all members have a log, and none is suspected
+};
 
 struct Replay {
   Finding finding = Finding::no_fault;
@@ -45,13 +59,10 @@ struct Replay {
   std::optional<Explanation> closest{};
   /// `what_if` is empty, because the unchanged settings do not repeat the logged outcome.
   bool withholds_advice = false;
-  /// The lines show no trouble, but a log is damaged, missing or an excerpt. The finding is then
-  /// `too_little`.
-  bool is_calm_but_incomplete = false;
-  /// With `too_little`: the logs that are missing, empty or mixed.
+  /// With `too_little`.
+  Shortfall shortfall = Shortfall::few_lines;
+  /// The sentences that explain it. May be empty.
   std::vector<UserText> gaps{};
-  /// All members have a log, and none is suspected. The finding is `too_little`.
-  bool has_only_failed_connections = false;
   /// The end that the user gave.
   std::optional<double> ended{};
   std::vector<SingletonRun> singletons{};
@@ -60,6 +71,7 @@ struct Replay {
   /// The warnings and errors that are no known message, and the place of the first one.
   std::uint64_t unknown_warnings = 0;
   std::string first_unknown{};
+  config::FieldNames names{};
 
   /// The first explanation, the closest one, or null.
   const Explanation* best() const {

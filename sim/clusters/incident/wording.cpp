@@ -126,8 +126,8 @@ const Text& sentence_of(const Contradiction& line) {
 
 std::string ReplayWording::finding() const {
   if (replay_.closest) return in(kPoorFit, replay_.closest->text);
-  if (replay_.is_calm_but_incomplete) return in(kCalmButIncomplete);
-  if (replay_.has_only_failed_connections) return in(kOnlyConnections);
+  if (replay_.shortfall == Shortfall::calm_but_incomplete) return in(kCalmButIncomplete);
+  if (replay_.shortfall == Shortfall::only_failed_connections) return in(kOnlyConnections);
   if (replay_.finding == Finding::no_fault && replay_.unknown_warnings > 0) return in(kNoKnownFault);
   return in(kFindings[static_cast<std::size_t>(replay_.finding)],
             replay_.best() == nullptr ? UserText{} : replay_.best()->text);

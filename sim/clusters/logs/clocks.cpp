@@ -10,8 +10,8 @@
 namespace netsplit::logs {
 namespace {
 
-constexpr Text kOtherZone{"{} logs in a time zone that is {} {}. Its times were corrected (--clock).",
-                          "«{}» usa una zona horaria que va {} {}. Sus horas se han corregido (--clock)."};
+constexpr Text kOtherZone{"{} logs in a time zone that is {} {}. Its times were corrected",
+                          "«{}» usa una zona horaria que va {} {}. Sus horas se han corregido"};
 constexpr Text kAhead{"ahead", "por delante"}, kBehind{"behind", "por detrás"};
 
 constexpr double kZoneStep = 900, kNearInZone = 100, kLargestSkew = 200;  // seconds
@@ -132,7 +132,7 @@ void shift_clocks(const ClockOffsets& offsets, Logs& logs) {
   std::erase_if(logs.events, [&](const Event& event) { return repeats.has(event); });
 }
 
-void align_zones(const ClockOffsets& given, Logs& logs) {
+void align_zones(const ClockOffsets& given, Logs& logs, const config::FieldNames& names) {
   shift_clocks(given, logs);
   auto anchors = anchors_of(logs.events);
   std::vector<NodeId> waiting;
@@ -158,9 +158,10 @@ void align_zones(const ClockOffsets& given, Logs& logs) {
       const double days = std::round((node.active.back() - node.ahead - reference.active.back()) / kDay);
       add_shifted(anchors[n], offsets[n] = found.value_or(node.has_date ? 0 : days * kDay), placed);
       if (const double zone = node.has_date ? offsets[n] : std::remainder(offsets[n], kDay); zone != 0)
-        logs.assumed.push_back(say(kOtherZone, node.name,
-                                   duration_text(std::chrono::seconds{std::llround(std::abs(zone))}),
-                                   zone > 0 ? kAhead : kBehind));
+        logs.assumed.push_back(names.sentence(
+            say(kOtherZone, node.name, duration_text(std::chrono::seconds{std::llround(std::abs(zone))}),
+                zone > 0 ? kAhead : kBehind),
+            config::Field::clock));
     }
   shift_clocks(offsets, logs);
 }

@@ -3,6 +3,7 @@
 
 #include <map>
 
+#include "sim/clusters/config/field_names.hpp"
 #include "sim/clusters/logs/event.hpp"
 
 namespace netsplit::logs {
@@ -14,7 +15,7 @@ using ClockOffsets = std::map<NodeId, double>;
 void shift_clocks(const ClockOffsets& offsets, Logs& logs);
 
 /// Corrects time zones and dates that lines do not state. The clocks in `given` are corrected as given.
-void align_zones(const ClockOffsets& given, Logs& logs);
+void align_zones(const ClockOffsets& given, Logs& logs, const config::FieldNames& names = {});
 
 /// Returns the clocks that seem to be off by more than 2 s in these events. Faults that follow each other
 /// look the same, so the caller must test this.

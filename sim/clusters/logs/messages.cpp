@@ -223,8 +223,7 @@ std::optional<KeyWords> KeyWordSearch::find(std::string_view line) const {
 NodeId MessageReader::node_at(std::string_view address) {
   if (const auto known = numbers_.find(address); known != numbers_.end()) return known->second;
   if (logs_.nodes.size() == kMostLogNodes)
-    throw BadInput("replay",
-                   {"the logs name more than 10 000 nodes", "los registros nombran más de 10 000 nodos"});
+    throw BadInput("", {"the logs name more than 10 000 nodes", "los registros nombran más de 10 000 nodos"});
   logs_.nodes.push_back({std::string(address)});
   return numbers_[std::string(address)] = NodeId{static_cast<std::uint32_t>(logs_.nodes.size() - 1)};
 }

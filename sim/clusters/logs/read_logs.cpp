@@ -31,8 +31,8 @@ constexpr Text kNotText{
     "the file is damaged at line {}, so lines may be missing. Copy it again",
     "el archivo está dañado en la línea {}, así que pueden faltar líneas. Vuelva a copiarlo"};
 constexpr Text kPackedSettings{
-    "netsplit reads no settings from an archive. Unpack this file, and name it with --config",
-    "netsplit no lee ajustes de un archivo comprimido. Extraiga este archivo e indíquelo con --config"};
+    "netsplit reads no settings from an archive. Unpack this file, and give it with the logs",
+    "netsplit no lee ajustes de un archivo comprimido. Extraiga este archivo y apórtelo junto a los registros"};
 constexpr Text kRecordNumbers{"{} is one long line, so its places count records.",
                               "{} ocupa una sola línea, así que sus posiciones cuentan entradas."};
 constexpr Text kUnreadableLog{"this cannot be read. Check its permissions",
@@ -180,6 +180,8 @@ UserText read_text(const std::string& name, std::string_view head, const Blocks&
                             : say(kBrokenJson, error->line);
 }
 
+}  // namespace
+
 std::vector<std::string> files_below(const std::string& folder) {
   std::vector<std::string> files;
   std::error_code error, ignored;
@@ -192,8 +194,6 @@ std::vector<std::string> files_below(const std::string& folder) {
   std::ranges::sort(files);
   return files;
 }
-
-}  // namespace
 
 LogFiles find_log_files(const std::vector<std::string>& paths) {
   LogFiles found;

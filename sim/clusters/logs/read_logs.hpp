@@ -17,6 +17,9 @@ struct LogFiles {
   std::uint64_t bytes = 0;
 };
 
+/// The files below a folder in the order of their names, without hidden ones. Throws BadInput.
+std::vector<std::string> files_below(const std::string& folder);
+
 /// Replaces each folder by the files below it, in the order of their names. Throws BadInput.
 LogFiles find_log_files(const std::vector<std::string>& paths);
 

@@ -20,8 +20,8 @@ namespace {
 using advice::Ending;
 using config::Parameters;
 
-constexpr Text kEveryoneHasRole{"All members have the strategy's role (--members).",
-                                "Todos los miembros tienen el rol de la estrategia (--members)."};
+constexpr Text kEveryoneHasRole{"All members have the strategy's role",
+                                "Todos los miembros tienen el rol de la estrategia"};
 constexpr Text kNobodyHasRole{"no member has the strategy's role {}",
                               "ningún miembro tiene el rol de la estrategia, {}"};
 constexpr Text kOldestIsReferee{"The referee is the oldest member.", "El árbitro es el miembro más antiguo."};
@@ -29,9 +29,8 @@ constexpr Text kTooFewMembers{"min-nr-of-members is {}, so a cluster of {} membe
                               "min-nr-of-members vale {}, así que un clúster de {} miembros nunca arranca"};
 constexpr Text kPauseDoubles{"A pause of the oldest member can give two singletons if it exceeds {}.",
                              "Una pausa del miembro más antiguo puede dar dos instancias si supera los {}."};
-constexpr Text kSafePause{
-    "Pauses last up to {}, and one of {} must not give two singletons (--longest-pause).",
-    "Las pausas duran hasta {}, y una de {} no debe dar dos instancias (--longest-pause)."};
+constexpr Text kSafePause{"Pauses last up to {}, and one of {} must not give two singletons",
+                          "Las pausas duran hasta {}, y una de {} no debe dar dos instancias"};
 
 /// Returns the changes to try, the smallest first.
 std::vector<Parameters> alternatives_to(const Parameters& own, Parameters defaults,
@@ -80,20 +79,20 @@ class AkkaReviewer {
         options_(options) {}
 
   advice::Search& begin() {
-    const Parameters own = review_.settings.parameters = parameters_in(campaign_.cluster, review_.settings);
+    const Parameters own = review_.settings.parameters =
+        parameters_in(campaign_.cluster, names(), review_.settings);
     // The settings for joining do not affect these faults.
     for (const auto& [parameter, value] : own.values)
       if (parameter.starts_with("membership.") && !parameter.ends_with("-interval"))
         defaults_.values[parameter] = value;
     examination_ = std::make_shared<Examination>(Examination{prepare(own)});
-    auto study = advice::study_of(examination_->prepared.plan);
-    if (!study) throw BadInput("review", say(advice::kUnfinishedRuns));
-    study->system = review_.settings.product.name();
-    study->has_lease = study->has_lease || options_.has_lease || own.strategy == "lease-majority" ||
-                       own.values.contains(config::kUseLease);
-    if (!review_.settings.assumed_transport.empty()) study->transport = {};
-    review_.settings.discovery = study->restarts.discovery;
-    return search_.emplace(*study, examination_->prepared, registry_, search_options(own, *study));
+    advice::Study study = study_in(examination_->prepared, names());
+    study.system = review_.settings.product.name();
+    study.has_lease =
+        study.has_lease || own.strategy == "lease-majority" || own.values.contains(config::kUseLease);
+    if (!review_.settings.assumed_transport.empty()) study.transport = {};
+    review_.settings.discovery = study.restarts.discovery;
+    return search_.emplace(study, examination_->prepared, registry_, search_options(own, study));
   }
 
   Review run(advice::Search& search) {
@@ -115,11 +114,13 @@ class AkkaReviewer {
   }
 
  private:
+  const config::FieldNames& names() const { return campaign_.request.names; }
+
   batch::Prepared prepare(const Parameters& own) const {
     // The smallest cluster of a range must come up too.
     if (const auto sizes = advice::requests_by_size(campaign_.request); sizes.size() > 1) {
       config::Settings copy = review_.settings;
-      parameters_in(advice::read_cluster(sizes.back()), copy);
+      parameters_in(advice::read_cluster(sizes.back()), names(), copy);
     }
     return prepare_review(own, campaign_, registry_);
   }
@@ -137,7 +138,10 @@ class AkkaReviewer {
     return options;
   }
 
-  void finish(advice::Search& search) { finish_search(search, options_, review_); }
+  void finish(advice::Search& search) {
+    finish_search(search, options_, review_.hunted);
+    review_.runs = search.advice().search_runs;
+  }
 
   void conclude(const advice::Advice& advice) {
     const advice::Assessment& own = advice.rows.front();
@@ -211,8 +215,9 @@ class AkkaReviewer {
     for (std::size_t i = 0; i < english.size(); ++i) review_.restarts.push_back({english[i], spanish[i]});
     review_.assumed = review_.settings.assumed;
     if (review_.settings.assumed_transport.empty()) review_.assumed.push_back(say(advice::kAssumedTransport));
-    review_.assumed.push_back(say(kSafePause, duration_text(study.longest_pause),
-                                  duration_text(advice::safe_pause(study.longest_pause))));
+    review_.assumed.push_back(names().sentence(say(kSafePause, duration_text(study.longest_pause),
+                                                   duration_text(advice::safe_pause(study.longest_pause))),
+                                               config::Field::longest_pause));
     std::ranges::copy(campaign_.cluster.assumed, std::back_inserter(review_.assumed));
   }
 
@@ -227,14 +232,16 @@ class AkkaReviewer {
 
 }  // namespace
 
-Parameters parameters_in(const advice::Cluster& cluster, config::Settings& settings) {
+Parameters parameters_in(const advice::Cluster& cluster, const config::FieldNames& names,
+                         config::Settings& settings) {
   Parameters parameters = settings.parameters;
   const clusters::ModelledCluster& model = cluster.model;
   if (!settings.role.empty()) {
     const std::size_t with_role = model.with_role(settings.role).size();
     if (with_role == 0 && !model.telling_roles().empty())
-      throw BadInput("--members", say(kNobodyHasRole, shown(settings.role)));
-    if (with_role == 0) settings.assumed.push_back(say(kEveryoneHasRole));
+      throw names.error(config::Field::members, say(kNobodyHasRole, shown(settings.role)));
+    if (with_role == 0)
+      settings.assumed.push_back(names.sentence(say(kEveryoneHasRole), config::Field::members));
     else if (with_role < cluster.size()) parameters.of_strategy["role"] = "role " + settings.role;
   }
   if (parameters.strategy == "keep-referee") {
@@ -244,7 +251,7 @@ Parameters parameters_in(const advice::Cluster& cluster, config::Settings& setti
   }
   if (const auto least = parameters.values.find("membership.min-nr-of-members");
       least != parameters.values.end() && std::stoul(least->second) > cluster.size())
-    throw BadInput("--nodes", say(kTooFewMembers, least->second, cluster.size()));
+    throw names.error(config::Field::nodes, say(kTooFewMembers, least->second, cluster.size()));
   return parameters;
 }
 
@@ -253,11 +260,6 @@ PendingReview begin_akka_review(config::Settings settings, const advice::Campaig
   const auto reviewer = std::make_shared<AkkaReviewer>(std::move(settings), campaign, registry, options);
   const std::shared_ptr<advice::Search> search(reviewer, &reviewer->begin());
   return {search, [reviewer, search] { return reviewer->run(*search); }};
-}
-
-Review review_akka(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
-                   const ReviewOptions& options) {
-  return begin_akka_review(std::move(settings), campaign, registry, options).finish();
 }
 
 }  // namespace netsplit::review

@@ -31,6 +31,7 @@ Review concluded(Review review, const std::shared_ptr<Examination>& examination,
                  const advice::Cluster& cluster) {
   const advice::Advice& advice = examination->advice = search.advice();
   review.examination = examination;
+  review.runs = advice.search_runs;
   review.finding = database_finding(advice.rows.front());
   review.fails_strictly = advice.rows.front().single_point || !advice.rows.front().missed.empty();
   if (advice.focus != 0)
@@ -52,16 +53,15 @@ PendingReview begin_database_review(config::Settings settings, const advice::Cam
   if (own.erase(config::kLocation) > 0) own.merge(advice::locations_in(campaign.cluster));
   const auto examination = std::make_shared<Examination>(
       Examination{prepare_review(review.settings.parameters, campaign, registry)});
-  const auto study = advice::study_of(examination->prepared.plan);
-  if (!study) throw BadInput("review", say(advice::kUnfinishedRuns));
+  const advice::Study study = study_in(examination->prepared, campaign.request.names);
   const auto search = std::make_shared<advice::Search>(
-      *study, examination->prepared, registry,
+      study, examination->prepared, registry,
       advice::SearchOptions{.keeps_rows = options.is_exhaustive,
                             .is_exhaustive = options.is_exhaustive,
                             .defaults = version_of(own),
-                            .changes = advice::database_changes(own, *study)});
+                            .changes = advice::database_changes(own, study)});
   return {search, [review, examination, search, cluster = campaign.cluster, &options]() mutable {
-            finish_search(*search, options, review);
+            finish_search(*search, options);
             return concluded(std::move(review), examination, *search, cluster);
           }};
 }

@@ -45,8 +45,21 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
   return risk;
 }
 
+/// Returns false if a run did not finish.
+bool run_on_threads(advice::Search& search, const ReviewOptions& options, std::uint64_t earlier) {
+  for (std::vector<advice::RunOrder> orders = search.next(); !orders.empty(); orders = search.next()) {
+    std::vector<advice::RunResult> results(orders.size());
+    options.on_threads(orders.size(), [&](std::size_t o) { results[o] = search.run(orders[o]); });
+    options.progress(earlier + search.advice().search_runs);
+    if (!std::ranges::all_of(results, &advice::RunResult::has_finished)) return false;
+    for (std::size_t o = 0; o < orders.size(); ++o) search.take(o, results[o]);
+  }
+  return true;
+}
+
 /// A review that has left out a deciding key gives no pass.
-Review closed(Review review, UserText scope) {
+Review closed(Review review, UserText scope, const config::FieldNames& names) {
+  review.names = names;
   review.scope = std::move(scope);
   if (review.settings.unread.empty()) return review;
   review.fails_strictly = true;
@@ -65,19 +78,27 @@ batch::Prepared prepare_review(const config::Parameters& own, const advice::Camp
   plan.axes.clear();
   Problems problems;
   auto prepared = batch::prepare(std::move(plan), registry, problems);
-  if (!prepared) throw BadInput("review", problems.sorted().front().message, problems.sorted().front().hint);
+  if (!prepared)
+    throw BadInput(campaign.request.names.is_command_line() ? "review" : "",
+                   problems.sorted().front().message, problems.sorted().front().hint);
   return std::move(*prepared);
 }
 
-void finish_search(advice::Search& search, const ReviewOptions& options, Review& review) {
+advice::Study study_in(const batch::Prepared& prepared, const config::FieldNames& names) {
+  auto study = advice::study_of(prepared.plan);
+  if (!study) throw BadInput("", say(advice::kUnfinishedRuns));
+  study->names = names;
+  return std::move(*study);
+}
+
+void finish_search(advice::Search& search, const ReviewOptions& options, std::uint64_t earlier) {
   const auto go_on = [&](std::uint64_t runs) {
-    review.runs = runs;
-    options.progress(runs + review.hunted);
+    options.progress(earlier + runs);
     return true;
   };
-  if (!advice::run_search(search, options.jobs, go_on))
-    throw BadInput("review", say(advice::kUnfinishedRuns));
-  review.runs = search.advice().search_runs;
+  if (options.on_threads ? !run_on_threads(search, options, earlier)
+                         : !advice::run_search(search, options.jobs, go_on))
+    throw BadInput("", say(advice::kUnfinishedRuns));
 }
 
 void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk) {
@@ -109,10 +130,10 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
                            const LoadedPrograms& programs, const Registry& registry,
                            const ReviewOptions& options) {
   const config::Product product = settings.product;
-  const bool has_arbiter_zones = request.value("arbiter-zones").has_value();
+  const bool has_arbiter_zones = !request.arbiter_zones.empty();
   request.add_discovery(settings);
   if (product.is_database()) {
-    request.flags.emplace_back("system", advice::system_called(config::Product{product.family}.name()));
+    request.system = advice::system_called(config::Product{product.family}.name());
     take_counts(settings, request);
   }
   const UserText scope = keep_one_centre(settings, request);
@@ -120,7 +141,7 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
   cluster.programs = programs;
   if (product.is_erlang())
     return {nullptr, [=, &registry, &options] {
-              return closed(review_erlang(settings, cluster, registry, options), {});
+              return closed(review_erlang(settings, cluster, registry, options), {}, request.names);
             }};
   if (product.is_database()) {
     cluster.product = product.name();
@@ -128,7 +149,8 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
   }
   const PendingReview pending = (product.is_database() ? begin_database_review : begin_akka_review)(
       std::move(settings), advice::campaign_for(request, cluster, {}), registry, options);
-  return {pending.search, [finish = pending.finish, scope] { return closed(finish(), scope); }};
+  return {pending.search,
+          [finish = pending.finish, scope, names = request.names] { return closed(finish(), scope, names); }};
 }
 
 }  // namespace netsplit::review

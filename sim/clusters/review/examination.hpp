@@ -11,7 +11,7 @@ namespace netsplit::review {
 struct PendingReview {
   /// The caller may make its runs first. Null for Erlang.
   std::shared_ptr<advice::Search> search;
-  /// Makes the remaining runs, once. For a process without other threads. Throws BadInput.
+  /// Makes the remaining runs, once. Throws BadInput.
   std::function<Review()> finish;
 };
 
@@ -32,8 +32,11 @@ advice::Page page_of(const Review& review, const std::string& program, Language 
 /// Plans the catalogue with the user's settings alone. Throws BadInput.
 batch::Prepared prepare_review(const config::Parameters& own, const advice::Campaign& campaign,
                                const Registry& registry);
-/// Throws BadInput if a run does not finish.
-void finish_search(advice::Search& search, const ReviewOptions& options, Review& review);
+/// Returns the study of such a plan. Throws BadInput.
+advice::Study study_in(const batch::Prepared& prepared, const config::FieldNames& names);
+/// Makes the runs of a search. `earlier` runs count for the progress. Throws BadInput if a run does not
+/// finish.
+void finish_search(advice::Search& search, const ReviewOptions& options, std::uint64_t earlier = 0);
 /// Adds the risks and the times of the user's settings. Requires Review::finding.
 void describe_runs(const Examination& examination, Review& review);
 void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk);

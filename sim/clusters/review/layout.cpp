@@ -10,11 +10,10 @@ namespace netsplit::review {
 namespace {
 
 constexpr Text kOtherServers{
-    "the file gives {0} {0:server|servers}, but the runs have {1} (--nodes)",
-    "el archivo indica {0} {0:servidor|servidores}, pero las ejecuciones tienen {1} (--nodes)"},
-    kOtherArbiters{
-        "the file gives {0} {0:arbiter|arbiters}, but the runs have {1} (--arbiter-zones)",
-        "el archivo indica {0} {0:árbitro|árbitros}, pero las ejecuciones tienen {1} (--arbiter-zones)"},
+    "the file gives {0} {0:server|servers}, but the runs have {1}",
+    "el archivo indica {0} {0:servidor|servidores}, pero las ejecuciones tienen {1}"},
+    kOtherArbiters{"the file gives {0} {0:arbiter|arbiters}, but the runs have {1}",
+                   "el archivo indica {0} {0:árbitro|árbitros}, pero las ejecuciones tienen {1}"},
     kCountedArbiters{"There {0:is|are} {0} {0:arbiter|arbiters}, as in {1}.",
                      "Hay {0} {0:árbitro|árbitros}, como indica {1}."};
 constexpr Text kNamedCentre{"This review covers only the data centre {0}, with {1} members. ",
@@ -33,15 +32,17 @@ void contradict(const config::Settings::Count& count, const UserText& why, confi
 
 void take_counts(config::Settings& settings, advice::ClusterRequest& request) {
   const auto servers = settings.servers, arbiters = settings.arbiters;
-  if (servers && !request.value("nodes") && request.members.empty())
-    request.flags.emplace(request.flags.begin(), "nodes", fmt::to_string(servers->number));
+  if (servers && !request.nodes && request.members.empty())
+    request.nodes = {servers->number, servers->number};
   const advice::Cluster cluster = advice::read_cluster(request);
   if (servers && servers->number != cluster.size())
-    contradict(*servers, say(kOtherServers, servers->number, cluster.size()), settings);
+    contradict(*servers,
+               request.names.noted(say(kOtherServers, servers->number, cluster.size()), config::Field::nodes),
+               settings);
   if (!arbiters) return;
-  if (!request.value("arbiter-zones") && arbiters->number <= advice::kMostArbiters && arbiters->number > 0) {
+  if (request.arbiter_zones.empty() && arbiters->number <= advice::kMostArbiters && arbiters->number > 0) {
     if (arbiters->number != cluster.arbiters.size())
-      request.flags.emplace_back("arbiter-zones", advice::arbiter_zones_for(cluster, arbiters->number));
+      request.arbiter_zones = advice::arbiter_zones_for(cluster, arbiters->number);
     return settings.assumed.push_back(
         say(kCountedArbiters, arbiters->number, config::place_text(arbiters->source.origin)));
   }
@@ -49,20 +50,22 @@ void take_counts(config::Settings& settings, advice::ClusterRequest& request) {
   const bool may_be_more = settings.product.family == config::Family::patroni;
   if (arbiters->number > cluster.arbiters.size() ||
       (arbiters->number < cluster.arbiters.size() && !may_be_more))
-    contradict(*arbiters, say(kOtherArbiters, arbiters->number, cluster.arbiters.size()), settings);
+    contradict(*arbiters,
+               request.names.noted(say(kOtherArbiters, arbiters->number, cluster.arbiters.size()),
+                                   config::Field::arbiter_zones),
+               settings);
 }
 
 UserText keep_one_centre(const config::Settings& settings, advice::ClusterRequest& request) {
   if (!settings.data_centre) return {};
   const advice::Cluster cluster = advice::read_cluster(request);
   const auto zone = std::ranges::find(cluster.zones, *settings.data_centre, &advice::Zone::name);
-  // These flags name members or zones that may be in another data centre.
-  const bool is_plain = request.members.empty() && !request.value("roles") && !request.value("lease-zone");
+  // These fields name members or zones that may be in another data centre.
+  const bool is_plain = request.members.empty() && request.roles.empty() && !request.lease_zone;
   if (zone == cluster.zones.end() || zone->members.size() < 2 || !is_plain)
     return say(kOwnPartitions, say(kAnyCentre, cluster.size()));
-  std::erase_if(request.flags,
-                [](const auto& flag) { return flag.first == "nodes" || flag.first == "zones"; });
-  request.flags.emplace(request.flags.begin(), "nodes", fmt::to_string(zone->members.size()));
+  request.zones.clear();
+  request.nodes = {zone->members.size(), zone->members.size()};
   return say(kOwnPartitions, say(kNamedCentre, shown(zone->name), zone->members.size()));
 }
 

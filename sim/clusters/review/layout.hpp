@@ -1,11 +1,11 @@
 #pragma once
-// Fits the cluster of the flags to what the settings files say about it.
+// Fits the cluster of a request to what the settings files say about it.
 
 #include "sim/clusters/advice/cluster.hpp"
 
 namespace netsplit::review {
 
-/// Adds the numbers of servers and arbiters that the flags leave out. A number that contradicts the files
+/// Adds the numbers of servers and arbiters that the request leaves out. A number that contradicts the files
 /// gets an entry in Settings::unread. Throws BadInput.
 void take_counts(config::Settings& settings, advice::ClusterRequest& request);
 

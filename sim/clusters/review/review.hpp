@@ -81,28 +81,30 @@ struct Review {
   bool fails_strictly = false;
   /// The part of the cluster that the review covers, if that is not all of it. Otherwise empty.
   UserText scope{};
+  config::FieldNames names{};
 
   bool is_safe() const { return finding > Finding::warned; }
 };
 
+/// Calls the task for each number below the count, on several threads, and waits for them.
+using ForEach = std::function<void(std::size_t count, const std::function<void(std::size_t)>& task)>;
+
 struct ReviewOptions {
+  /// So many child processes make the runs, unless `on_threads` is set. A program with threads must not fork.
   unsigned jobs = 1;
-  /// Gets the number of runs so far.
+  ForEach on_threads{};
+  /// Gets the number of runs so far. It can throw to cancel the review.
   std::function<void(std::uint64_t)> progress = [](std::uint64_t) {};
-  /// The user has a lease service.
-  bool has_lease = false;
   /// Every change runs the whole catalogue, and the hunt also tests the defaults.
   bool is_exhaustive = false;
 };
 
-/// For a process without other threads. Throws BadInput.
-Review review_akka(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
-                   const ReviewOptions& options);
 Review review_erlang(config::Settings settings, const advice::Cluster& cluster, const Registry& registry,
                      const ReviewOptions& options);
 
 /// Returns the parameters with the role and the referee as nodes of the cluster. Adds what it has to assume.
-config::Parameters parameters_in(const advice::Cluster& cluster, config::Settings& settings);
+config::Parameters parameters_in(const advice::Cluster& cluster, const config::FieldNames& names,
+                                 config::Settings& settings);
 
 /// `program` begins the commands.
 std::string review_text(const Review& review, const std::string& program, bool has_details, Language language,

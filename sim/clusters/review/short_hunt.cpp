@@ -74,7 +74,7 @@ class ShortHunt {
         runs_(std::clamp<std::uint64_t>(25'000 / (campaign.cluster.size() * campaign.cluster.size()), 20,
                                         1000)) {
     advice::ClusterRequest request = campaign.request;
-    std::erase_if(request.flags, [](const auto& flag) { return flag.first == "faults"; });
+    request.faults.clear();
     batch::Plan plan;
     advice::add_former_plan(advice::campaign_for(request, campaign.cluster, {"crash"}), {}, plan);
     path_ = plan.scenarios.front().path;
@@ -86,13 +86,7 @@ class ShortHunt {
   std::optional<hunt::Candidate> find(const config::Parameters& parameters) {
     const hunt::Quarry quarry = quarry_for(parameters);
     const hunt::Variation variation(quarry, trials_.blueprint({quarry.tree, 1}), {hunt::Kind::split});
-    const auto go_on = [&](const hunt::Tally& tally) {
-      options_.progress(review_.runs + review_.hunted + tally.runs);
-      return true;
-    };
-    const auto number = hunt::search([&](std::uint64_t n) { return variation.draw(n); }, trials_,
-                                     {1, runs_, options_.jobs, go_on})
-                            .found;
+    const auto number = options_.on_threads ? first_on_threads(variation) : first_in_processes(variation);
     review_.hunted += number.value_or(runs_);
     if (!number) return {};
     hunt::Candidate found = variation.draw(*number);
@@ -115,6 +109,30 @@ class ShortHunt {
   const std::string& path() const { return path_; }
 
  private:
+  // These two return the lowest number whose draw leaves two clusters.
+  std::optional<std::uint64_t> first_in_processes(const hunt::Variation& variation) const {
+    const auto go_on = [&](const hunt::Tally& tally) {
+      options_.progress(review_.runs + review_.hunted + tally.runs);
+      return true;
+    };
+    return hunt::search([&](std::uint64_t n) { return variation.draw(n); }, trials_,
+                        {1, runs_, options_.jobs, go_on})
+        .found;
+  }
+
+  std::optional<std::uint64_t> first_on_threads(const hunt::Variation& variation) const {
+    constexpr std::uint64_t kRunsInRound = 64;
+    for (std::uint64_t done = 0; done < runs_; done += kRunsInRound) {
+      std::vector<hunt::Outcome> outcomes(std::min(kRunsInRound, runs_ - done));
+      options_.on_threads(outcomes.size(),
+                          [&](std::size_t o) { outcomes[o] = trials_.run(variation.draw(done + o + 1)); });
+      options_.progress(review_.runs + review_.hunted + done + outcomes.size());
+      for (std::size_t o = 0; o < outcomes.size(); ++o)
+        if (outcomes[o].broken()) return done + o + 1;
+    }
+    return {};
+  }
+
   hunt::Quarry quarry_for(const config::Parameters& parameters) const {
     using std::chrono::seconds;
     // The cuts begin when the cluster has formed, and can outlast two decisions.

@@ -13,7 +13,8 @@ namespace study_plan_test {
 using namespace netsplit;
 using namespace netsplit::advice;
 
-batch::Plan plan_for(const ClusterRequest& request, batch::Plan plan = {}) {
+batch::Plan plan_for(const TypedFields& typed, batch::Plan plan = {}) {
+  const ClusterRequest request = cluster_request(typed);
   add_study(campaign_for(request, read_cluster(request), {}), {}, plan);
   return plan;
 }
@@ -30,7 +31,8 @@ TEST_CASE("each fault hits the oldest member and another one, with shares that a
     INFO(nodes << " nodes, zones " << zones);
     batch::Plan fixed;
     fixed.sets = {"strategy=keep-majority", "stable-after=20s"};
-    const batch::Plan plan = plan_for({"", {{"nodes", nodes}, {"zones", zones}, {"lease-zone", "1"}}}, fixed);
+    const batch::Plan plan =
+        plan_for({{Field::nodes, nodes}, {Field::zones, zones}, {Field::lease_zone, "1"}}, fixed);
     Problems problems;
     const auto prepared = batch::prepare(plan, registry, problems);
     REQUIRE(problems.to_text(Language::english).empty());
@@ -49,7 +51,7 @@ TEST_CASE("each fault hits the oldest member and another one, with shares that a
 }
 
 TEST_CASE("the grid of nine members has at most 4100 runs") {
-  const batch::Plan plan = plan_for({"", {{"nodes", "9"}, {"zones", "3"}}});
+  const batch::Plan plan = plan_for({{Field::nodes, "9"}, {Field::zones, "3"}});
   REQUIRE(plan.axes.size() == 2);
   CHECK(plan.axes[0].values.size() == 5);
   CHECK(plan.axes[1].values == std::vector<std::string>{"13s", "20s", "45s"});
@@ -57,14 +59,16 @@ TEST_CASE("the grid of nine members has at most 4100 runs") {
 }
 
 TEST_CASE("the name of each scenario leads back to it") {
-  const batch::Plan plan =
-      plan_for({"", {{"nodes", "4"}, {"zones", "r&d=1,b#2=3"}, {"surge", "2"}, {"longest-pause", "1min"}}});
+  const batch::Plan plan = plan_for({{Field::nodes, "4"},
+                                     {Field::zones, "r&d=1,b#2=3"},
+                                     {Field::surge, "2"},
+                                     {Field::longest_pause, "1min"}});
   for (const batch::PlannedScenario& scenario : plan.scenarios)
     CHECK(to_pretty_json(named_scenario(scenario.path).value()) + "\n" == scenario.text);
 }
 
 TEST_CASE("a study survives its plan, and a damaged one is refused") {
-  batch::Plan plan = plan_for({"", {{"nodes", "3"}}});
+  batch::Plan plan = plan_for({{Field::nodes, "3"}});
   CHECK(to_json(study_of(plan).value()) == plan.study);
   plan.study.set("/trials/0/fault", 99);
   CHECK_THROWS_AS(study_of(plan), BadInput);

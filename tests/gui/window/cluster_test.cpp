@@ -19,7 +19,6 @@ using namespace netsplit::gui;
 
 /// Drops the path on the window, watches its first run if it has one, and returns the report.
 QString open_and_watch(Desk& desk, const std::string& path) {
-  qputenv("PATH", QByteArray::fromStdString(netsplit::tests::build_dir()) + ":" + qgetenv("PATH"));
   REQUIRE(is_cluster_path(path));
   MainWindow window(desk);
   window.show();
@@ -37,7 +36,8 @@ QString open_and_watch(Desk& desk, const std::string& path) {
   REQUIRE(shown != nullptr);
   if (!QFileInfo(QString::fromStdString(path)).isDir()) {
     // The review waits for the number of members.
-    CHECK(!shown->is_busy());
+    REQUIRE(QTest::qWaitFor([&] { return !shown->is_busy(); }, netsplit::tests::kHangMs));
+    CHECK(!button("cluster-watch")->isEnabled());
     shown->findChild<QSpinBox*>()->setValue(3);
   }
   REQUIRE(QTest::qWaitFor([&] { return !shown->is_busy(); }, netsplit::tests::kHangMs));

@@ -214,7 +214,7 @@ TEST_CASE("the program draws a results file, and refuses half of one with code 2
 
 TEST_CASE("the advice for a cluster opens with its matrix, and a click on a cell plays its worst run") {
   const Folder folder;
-  const advice::ClusterRequest request{"", {{"nodes", "3"}}};
+  const advice::ClusterRequest request{.nodes = advice::SizeRange{3, 3}};
   batch::Plan plan;
   plan.seeds = {1, 1};
   add_study(campaign_for(request, read_cluster(request), {"crash", "member-cut"}), {"", true}, plan);

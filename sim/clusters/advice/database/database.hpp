@@ -55,12 +55,12 @@ inline constexpr std::size_t kMostServers = 9, kMostArbiters = 9;
 /// The param with the protocol of the agents.
 inline constexpr const char* kManagerParam = "manager";
 
-/// Throws BadInput for a flag that does not suit the system.
-void check_database_flags(const ClusterRequest& request);
+/// Throws BadInput for a field that does not suit the system.
+void check_database_fields(const ClusterRequest& request);
 /// Adds the arbiters and the accepted loss. Requires the zones. Throws BadInput.
 void read_database(const ClusterRequest& request, Cluster& cluster);
-/// Returns a value of --arbiter-zones that deals so many arbiters out to the zones in turn.
-std::string arbiter_zones_for(const Cluster& cluster, std::size_t arbiters);
+/// Deals so many arbiters out to the zones in turn.
+std::vector<std::string> arbiter_zones_for(const Cluster& cluster, std::size_t arbiters);
 /// Gives the daemons of repmgr their zone as their location.
 Settings locations_in(const Cluster& cluster);
 /// The changes that a review tries, the smallest first.

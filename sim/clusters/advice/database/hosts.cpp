@@ -7,8 +7,6 @@
 #include <cmath>
 
 #include "sim/base/ascii.hpp"
-#include "sim/base/comma_list.hpp"
-#include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/ranking.hpp"
@@ -26,15 +24,8 @@ constexpr Text kNeedsDatabase{
     "esta opción solo vale para una base de datos. Añada --system postgres o --system redis"},
     kServerCount{"give the number of database servers, from 2 to {}",
                  "indique el número de servidores de la base de datos, de 2 a {}"},
-    kArbiterForm{
-        "name the zone of each arbiter, as in 1,2,3 or east,east,west. The limit is {} arbiters",
-        "indique la zona de cada árbitro, como en 1,2,3 o este,este,oeste. El límite es de {} árbitros"},
-    kLossForm{
-        "write a time with its unit, from 0s to 100s. The faults last 2 min, so they cannot test a larger loss",
-        "escriba un tiempo con su unidad, de 0s a 100s. Los fallos duran 2 min, así que no sirven para probar una pérdida mayor"},
-    kArbiterHosts{
-        "Arbiters: {0}, of which {1} {1:shares|share} a host with a server (--arbiter-zones).",
-        "Árbitros: {0}, de los que {1} {1:comparte|comparten} máquina con un servidor (--arbiter-zones)."},
+    kArbiterHosts{"Arbiters: {0}, of which {1} {1:shares|share} a host with a server",
+                  "Árbitros: {0}, de los que {1} {1:comparte|comparten} máquina con un servidor"},
     kOwnSite{"The zone {} has no server, and fails independently of the others.",
              "La zona {} no tiene servidores, y falla con independencia de las demás."},
     kLocalClients{"A client beside each server writes to that server whenever it accepts writes.",
@@ -78,16 +69,6 @@ std::string site_name(NodeId host, const Cluster& cluster) {
       "zone{}",
       1 + (std::ranges::find_if(sites, [&](const Zone& site) { return contains(site.members, host); }) -
            sites.begin()));
-}
-
-/// Deals arbiters out to the zones in turn: first to the hosts of the servers, and then to further machines.
-std::vector<std::string> dealt_arbiters(const Cluster& cluster, std::size_t count) {
-  std::vector<std::string> zones;
-  for (std::size_t turn = 0; zones.size() < std::min(count, cluster.size()); ++turn)
-    for (const Zone& zone : cluster.zones)
-      if (turn < zone.members.size() && zones.size() < count) zones.push_back(zone.name);
-  while (zones.size() < count) zones.push_back(cluster.zones[zones.size() % cluster.zones.size()].name);
-  return zones;
 }
 
 /// The sets of hosts that fail together. The first has the primary, and the second has the synchronous
@@ -146,38 +127,27 @@ Json arbiter_stack(const Cluster& cluster, const Placement& placement) {
 
 }  // namespace
 
-void check_database_flags(const ClusterRequest& request) {
-  const bool is_database =
-      std::ranges::count(kDatabases, system_called(request.value("system").value_or("pekko"))) > 0;
-  for (const std::string flag : {"may-lose", "arbiter-zones"})
-    if (!is_database && request.value(flag)) throw BadInput("--" + flag, say(kNeedsDatabase));
+void check_database_fields(const ClusterRequest& request) {
+  const bool is_database = std::ranges::count(kDatabases, request.system) > 0;
+  for (const Field field : {Field::may_lose, Field::arbiter_zones})
+    if (!is_database && request.has(field)) throw request.names.error(field, say(kNeedsDatabase));
   if (!is_database) return;
-  for (const std::string flag : {"zone", "surge", "lease-zone", "discovery", "seed-nodes", "workload",
-                                 "min-ready", "roles", "expendable"})
-    if (request.value(flag)) throw BadInput("--" + flag, say(kNotForDatabases));
-  if (const std::size_t count = parse_number<std::size_t>(request.value("nodes").value_or("")).value_or(0);
-      count < 2 || count > kMostServers)
-    throw BadInput("--nodes", say(kServerCount, kMostServers));
+  for (const Field field : {Field::zone, Field::surge, Field::lease_zone, Field::discovery, Field::seed_nodes,
+                            Field::workload, Field::min_ready, Field::roles, Field::expendable})
+    if (request.has(field)) throw request.names.error(field, say(kNotForDatabases));
+  if (const auto [least, most] = request.nodes.value_or(SizeRange{});
+      least < 2 || least < most || most > kMostServers)
+    throw request.names.error(Field::nodes, say(kServerCount, kMostServers));
 }
 
 void read_database(const ClusterRequest& request, Cluster& cluster) {
-  const std::string loss = request.value("may-lose").value_or("0");
-  cluster.may_lose = loss == "0" ? Duration{0} : batch::time_of_label(loss);
-  if (cluster.may_lose < Duration{0} || cluster.may_lose > std::chrono::seconds{100})
-    throw BadInput("--may-lose", say(kLossForm));
+  cluster.may_lose = request.may_lose.value_or(Duration{0});
   cluster.name = cluster.system == kRedis ? "Redis" : "PostgreSQL";
-  if (!request.value("zones")) cluster.zones.front().name = "1";
-  const auto given = request.value("arbiter-zones");
-  cluster.are_arbiters_assumed = !given;
-  std::vector<std::string> zones =
-      dealt_arbiters(cluster, cluster.system == kRepmgr ? 0 : std::min<std::size_t>(cluster.size(), 3));
-  if (given) {
-    const auto names = split_at_commas(*given);
-    zones = std::vector<std::string>(names.begin(), names.end());
-    if (zones.empty() || zones.size() > kMostArbiters || std::ranges::count(zones, "") > 0 ||
-        given->find('=') != std::string::npos)
-      throw BadInput("--arbiter-zones", say(kArbiterForm, kMostArbiters));
-  }
+  if (request.zones.empty()) cluster.zones.front().name = "1";
+  cluster.are_arbiters_assumed = request.arbiter_zones.empty();
+  const std::size_t usual = cluster.system == kRepmgr ? 0 : std::min<std::size_t>(cluster.size(), 3);
+  const std::vector<std::string> zones =
+      cluster.are_arbiters_assumed ? arbiter_zones_for(cluster, usual) : request.arbiter_zones;
   std::size_t hosts = cluster.size();
   for (const std::string& name : zones) {
     const auto zone = std::ranges::find(cluster.zones, name, &Zone::name);
@@ -188,13 +158,20 @@ void read_database(const ClusterRequest& request, Cluster& cluster) {
         {name, shares ? zone->members[earlier] : NodeId{static_cast<std::uint32_t>(hosts++)}});
     if (zone == cluster.zones.end() && earlier == 0) cluster.assumed.push_back(say(kOwnSite, shown(name)));
   }
-  cluster.assumed.insert(cluster.assumed.end(),
-                         {say(kArbiterHosts, zones.size(), zones.size() + cluster.size() - hosts),
-                          say(kLocalClients), say(kFirstPrimary)});
+  cluster.assumed.insert(
+      cluster.assumed.end(),
+      {request.names.sentence(say(kArbiterHosts, zones.size(), zones.size() + cluster.size() - hosts),
+                              Field::arbiter_zones),
+       say(kLocalClients), say(kFirstPrimary)});
 }
 
-std::string arbiter_zones_for(const Cluster& cluster, std::size_t arbiters) {
-  return fmt::to_string(fmt::join(dealt_arbiters(cluster, arbiters), ","));
+std::vector<std::string> arbiter_zones_for(const Cluster& cluster, std::size_t count) {
+  std::vector<std::string> zones;
+  for (std::size_t turn = 0; zones.size() < std::min(count, cluster.size()); ++turn)
+    for (const Zone& zone : cluster.zones)
+      if (turn < zone.members.size() && zones.size() < count) zones.push_back(zone.name);
+  while (zones.size() < count) zones.push_back(cluster.zones[zones.size() % cluster.zones.size()].name);
+  return zones;
 }
 
 Settings locations_in(const Cluster& cluster) {

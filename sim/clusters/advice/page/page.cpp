@@ -57,46 +57,47 @@ std::optional<double> seconds_of(const std::optional<Limit>& limit) {
   return limit && limit->failure ? std::optional<double>(limit->passes) : std::nullopt;
 }
 
-std::vector<Page::Field> fields_of(const Study& study, const Wording& words, Language language) {
-  std::vector<Page::Field> fields;
-  const auto add = [&](const Text& label, const std::string& value, bool is_assumed = false,
+std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& words, Language language) {
+  std::vector<clusters::ReportField> fields;
+  const auto add = [&](Field field, const Text& label, const std::string& value, bool is_assumed = false,
                        const Text& assumption = {}) {
-    fields.push_back({words(label), value, is_assumed ? words(assumption, value) : ""});
+    fields.push_back({words(label), value, is_assumed ? words(assumption, value) : "", key_of(field)});
   };
   const std::size_t least = std::ranges::min(study.trials, {}, &Trial::size).size;
-  add({"Members", "Miembros"},
+  add(Field::nodes, {"Members", "Miembros"},
       (least > 0 ? fmt::format("{}–", least) : "") + fmt::to_string(study.members()));
-  add({"Zones", "Zonas"}, fmt::to_string(study.zones.size()), study.zones.size() == 1,
+  add(Field::zones, {"Zones", "Zonas"}, fmt::to_string(study.zones.size()), study.zones.size() == 1,
       {"one zone (--zones)", "una zona (--zones)"});
   if (study.may_lose) {
-    add({"Arbiters in zones", "Árbitros en las zonas"},
+    add(Field::arbiter_zones, {"Arbiters in zones", "Árbitros en las zonas"},
         study.arbiters.empty() ? words(Text{"none", "ninguno"})
                                : fmt::to_string(fmt::join(study.arbiters, ",")),
         study.are_arbiters_assumed,
         study.arbiters.empty() ? Text{"no witness (--arbiter-zones)", "sin testigo (--arbiter-zones)"}
                                : Text{"arbiters beside the servers (--arbiter-zones {})",
                                       "árbitros junto a los servidores (--arbiter-zones {})"});
-    add({"May lose", "Pérdida admisible"}, duration_text(*study.may_lose, language),
+    add(Field::may_lose, {"May lose", "Pérdida admisible"}, duration_text(*study.may_lose, language),
         study.may_lose == Duration{0},
         {"no write may be lost (--may-lose)", "no puede perderse ninguna escritura (--may-lose)"});
   } else {
-    add({"Lease", "Concesión"}, words(study.has_lease ? Text{"yes", "sí"} : Text{"none", "no"}),
+    add(Field::lease, {"Lease", "Concesión"}, words(study.has_lease ? Text{"yes", "sí"} : Text{"none", "no"}),
         !study.has_lease, {"no lease", "sin concesión"});
   }
   if (rules_of(study).has_pause_limit || study.goal.contains(Demand::pause))
-    add({"Longest pause", "Pausa más larga"}, duration_text(study.longest_pause, language),
-        !study.goal.contains(Demand::pause),
+    add(Field::longest_pause, {"Longest pause", "Pausa más larga"},
+        duration_text(study.longest_pause, language), !study.goal.contains(Demand::pause),
         {"pauses to {} (--longest-pause)", "pausas de hasta {} (--longest-pause)"});
   if (study.goal.contains(Demand::cut))
-    add({"Longest cut", "Corte más largo"}, duration_text(study.goal.at(Demand::cut), language));
+    add(Field::longest_cut, {"Longest cut", "Corte más largo"},
+        duration_text(study.goal.at(Demand::cut), language));
   if (study.goal.contains(Demand::failover))
-    add({"Failover", "Relevo"}, duration_text(study.goal.at(Demand::failover), language));
+    add(Field::failover, {"Failover", "Relevo"}, duration_text(study.goal.at(Demand::failover), language));
   if (std::ranges::count(study.faults, FaultKind::restart, &Fault::kind) == 0) return fields;
   const std::string& discovery = study.restarts.discovery;
-  add({"Discovery", "Descubrimiento"},
+  add(Field::discovery, {"Discovery", "Descubrimiento"},
       discovery.empty() ? "Bootstrap" : discovery.substr(0, discovery.find('(')), discovery.empty(),
       {"{} (--discovery)", "{} (--discovery)"});
-  add({"Pods", "Pods"}, study.restarts.keeps_addresses ? "StatefulSet" : "Deployment",
+  add(Field::workload, {"Pods", "Pods"}, study.restarts.keeps_addresses ? "StatefulSet" : "Deployment",
       study.restarts.is_workload_assumed, {"a {} (--workload)", "un {} (--workload)"});
   return fields;
 }
@@ -381,7 +382,7 @@ class PageMaker {
                    {words_(kFoldMethod), method}};
     for (auto& [title, endings] : words_.shown_faults())
       page_.folds.insert(page_.folds.end() - 2, {title, std::move(endings)});
-    for (const Page::Field& field : page_.fields)
+    for (const clusters::ReportField& field : page_.fields)
       if (!field.assumption.empty()) assumptions.push_back(field.assumption);
     if (!advice_.is_searched && !page_.dangers.empty()) page_.closing.push_back(words_(kUnconfirmed));
     page_.closing.push_back(

@@ -14,7 +14,6 @@ namespace netsplit::advice {
 
 struct Page {
   using Span = clusters::VerdictSpan;
-  using Field = clusters::ReportField;
   struct Step {
     /// "1.". Empty for a step that undoes the others.
     std::string number, text;
@@ -85,7 +84,7 @@ struct Page {
   std::vector<Span> verdict{};
   /// Paragraphs before the lines to paste, and after them.
   std::string lead{}, summary{};
-  std::vector<Field> fields{};
+  std::vector<clusters::ReportField> fields{};
   Fix fix{};
   std::vector<Change> better{}, worse{};
   /// The risks that remain with the recommendation, the worst first.

@@ -74,16 +74,16 @@ void add_fields(const Replay& replay, const ReplayRequest& request, const Replay
       {words.in({"Settings", "Ajustes"}),
        files.empty() ? words.in({"logs and defaults", "registros y valores por defecto"})
                      : fmt::to_string(fmt::join(files, ", ")),
-       files.empty() ? "--config" : ""},
+       files.empty() ? "--config" : "", key_of(Field::config)},
       {words.in({"Members", "Miembros"}), fmt::to_string(incident.members.size()),
-       incident.knows_size ? "" : "--nodes"},
+       incident.knows_size ? "" : "--nodes", key_of(Field::nodes)},
       {words.in({"Logs", "Registros"}),
        words.in(incident.is_excerpt ? Text{"excerpts", "extractos"} : Text{"complete", "completos"}),
-       request.is_excerpt ? "" : "--excerpt"}};
+       request.is_excerpt ? "" : "--excerpt", key_of(Field::excerpt)}};
   for (const WhatIfTable& table : replay.what_if)
     if (table.condition == WhatIfTable::Condition::ended)
       page.fields.push_back({words.in({"End of the fault", "Fin del fallo"}), logs::clock_text(table.ended),
-                             request.ended.empty() ? "--ended" : ""});
+                             !request.ended ? "--ended" : "", key_of(Field::ended)});
 }
 
 void add_ties(const Replay& replay, const std::vector<std::string>& names, const ReplayWording& words,

@@ -9,6 +9,7 @@
 #include "gui/model/builder/recipes.hpp"
 #include "gui/model/builder/repair.hpp"
 #include "gui/model/builder/tracks.hpp"
+#include "gui/model/catalogue/cluster_answer.hpp"
 #include "gui/model/catalogue/results.hpp"
 #include "gui/model/catalogue/studies.hpp"
 #include "gui/model/edit/declared_params.hpp"
@@ -354,11 +355,12 @@ TEST_CASE("the usual faults judge the settings of the form") {
     std::erase_if(axis.values, [](const std::string& value) {
       return !value.starts_with("keep-") && value != "7s" && value != "20s";
     });
-  Json report = study_report(plan, {}, Language::english, [] { return true; });
-  CHECK(netsplit::tests::has(to_json_text(report["page"]["verdict"]), "two singletons"));
-  CHECK(netsplit::tests::has(report["html"].text(), "keep-oldest, 7s"));
-  CHECK(!report["risks"].items().empty());
-  CHECK(study_report(plan, {}, Language::english, [] { return false; }).is_null());
+  const auto planned = [&](const advice::ClusterRequest&) { return plan; };
+  gui::ClusterAnswer answer = gui::answer_plan(planned, {}, {});
+  CHECK(netsplit::tests::has(to_json_text(answer.page["verdict"]), "two singletons"));
+  CHECK(netsplit::tests::has(answer.html, "keep-oldest, 7s"));
+  CHECK(!answer.runs.empty());
+  CHECK(gui::answer_plan(planned, {}, {.go_on = [] { return false; }}).page.is_null());
 }
 
 }  // namespace builder_model_test

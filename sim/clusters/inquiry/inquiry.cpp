@@ -1,0 +1,174 @@
+#include "sim/clusters/inquiry/inquiry.hpp"
+
+#include <algorithm>
+
+#include "sim/base/invariant.hpp"
+#include "sim/base/say.hpp"
+#include "sim/clusters/incident/page/page.hpp"
+
+namespace netsplit::inquiry {
+namespace {
+
+constexpr Text kOnlyForAkka{"this flag applies only to Akka and Pekko",
+                            "esta opción solo vale para Akka y Pekko"};
+
+/// Unwinds a job that its front end has cancelled.
+struct Cancelled : std::exception {};
+
+review::ReviewOptions options_for(const Means& means, bool is_exhaustive) {
+  const auto progress = [go_on = means.go_on](std::uint64_t runs) {
+    if (!go_on(runs)) throw Cancelled{};
+  };
+  return {means.jobs, means.on_threads, progress, is_exhaustive};
+}
+
+void check_fields(const config::Product& product, const advice::ClusterRequest& request) {
+  for (const Field field :
+       {Field::failover, Field::longest_cut, Field::discovery, Field::seed_nodes, Field::expendable})
+    if (product.is_erlang() && request.has(field)) throw request.names.error(field, say(kOnlyForAkka));
+  if (product.is_database() && request.has_lease) throw request.names.error(Field::lease, say(kOnlyForAkka));
+}
+
+template <class Page>
+Page without_form(Page page, const PageUse& use) {
+  std::erase_if(page.fields, [&](const clusters::ReportField& field) {
+    return std::ranges::count(use.form, field.key, config::key_of) > 0;
+  });
+  return page;
+}
+
+}  // namespace
+
+Request read_request(Job job, const advice::TypedFields& typed, const config::FieldNames& names) {
+  Request request{{names}, {names}};
+  for (const auto& [field, text] : typed)
+    if (job == Job::replay) request.replay.set(field, text);
+    else if (field == Field::exhaustive) request.is_exhaustive = true;
+    else request.cluster.set(field, text);
+  return request;
+}
+
+bool lacks_size(const Input& input, const Request& request) {
+  // Settings that netsplit does not model are refused for any size.
+  const bool is_settled = input.settings && (input.settings->servers || input.settings->unsupported);
+  return input.job != Job::replay && !is_settled && !request.cluster.nodes && request.cluster.members.empty();
+}
+
+Inquiry::Inquiry(Input input, Request request, const Registry& registry, Means means,
+                 const LoadedPrograms& programs)
+    : input_(std::move(input)),
+      request_(std::move(request)),
+      registry_(registry),
+      means_(std::move(means)),
+      options_(options_for(means_, request_.is_exhaustive)) {
+  INVARIANT(!lacks_size(input_, request_), "the front end has asked for the number of members");
+  if (input_.job == Job::compare) begin_comparison(programs);
+  else if (input_.job == Job::review) begin_review(programs);
+  else request_.replay.settings = input_.settings;
+}
+
+Inquiry::Inquiry(const batch::Prepared& prepared, advice::Study study, const advice::SearchOptions& options,
+                 const Registry& registry, Means means)
+    : registry_(registry),
+      means_(std::move(means)),
+      options_(options_for(means_, false)),
+      prepared_(&prepared),
+      pending_{std::make_shared<advice::Search>(std::move(study), prepared, registry, options), {}} {}
+
+void Inquiry::begin_comparison(const LoadedPrograms& programs) {
+  advice::Cluster cluster = advice::read_cluster(request_.cluster);
+  cluster.programs = programs;
+  batch::Plan plan;
+  advice::add_study(advice::campaign_for(request_.cluster, cluster, {}), {}, plan);
+  Problems problems;
+  own_plan_ = batch::prepare(std::move(plan), registry_, problems);
+  if (!own_plan_) throw BadInput(std::move(problems));
+  prepared_ = &*own_plan_;
+  pending_.search = std::make_shared<advice::Search>(review::study_in(*prepared_, request_.cluster.names),
+                                                     *prepared_, registry_, advice::SearchOptions{});
+}
+
+void Inquiry::begin_review(const LoadedPrograms& programs) {
+  const config::Settings& settings = input_.settings.value();
+  config::require_supported(settings);
+  check_fields(settings.product, request_.cluster);
+  pending_ = review::begin_review(settings, request_.cluster, programs, registry_, options_);
+}
+
+void Inquiry::finish_replay() {
+  Problems warnings;
+  logs::Logs lines = logs::read_logs(input_.logs.logs, warnings, [&](std::uint64_t bytes) {
+    if (!means_.read_on(bytes)) throw Cancelled{};
+  });
+  means_.warn(warnings);
+  incident::check_logs(lines, input_.logs, request_.replay);
+  incident::Runner runner(registry_, options_.progress);
+  replay_ = incident::replay(std::move(lines), request_.replay, runner);
+}
+
+bool Inquiry::finish() try {
+  if (input_.job == Job::compare) review::finish_search(*pending_.search, options_);
+  if (input_.job == Job::review && !review_) review_ = pending_.finish();
+  if (input_.job == Job::replay && !replay_) finish_replay();
+  return true;
+} catch (const Cancelled&) {
+  return false;
+}
+
+advice::Page Inquiry::advice_page(const PageUse& use) const {
+  INVARIANT(review_ || prepared_ != nullptr, "the inquiry has finished, and is no replay");
+  advice::Page page = review_ ? page_of(*review_, use.program, use.language)
+                              : page_of(pending_.search->advice(), *prepared_, use.program, use.language);
+  if (!use.link_to) return page;
+  page.watch.clear();
+  for (advice::Page::MatrixGroup& group : page.matrix)
+    for (advice::Page::MatrixRow& row : group.rows)
+      for (advice::Page::MatrixCell& cell : row.cells)
+        if (!cell.scenario.empty()) cell.link = use.link_to(cell.scenario, cell.overrides);
+  return page;
+}
+
+std::string Inquiry::html(const PageUse& use) const {
+  return replay_ ? to_html(without_form(page_of(*replay_, request_.replay, use.language), use))
+                 : to_html(without_form(advice_page(use), use));
+}
+
+Json Inquiry::panels(const PageUse& use) const {
+  return replay_ ? to_json(without_form(page_of(*replay_, request_.replay, use.language), use))
+                 : to_json(without_form(advice_page(use), use));
+}
+
+std::map<Field, std::string> Inquiry::assumed_values(Language language) const {
+  std::map<Field, std::string> values;
+  for (const clusters::ReportField& shown :
+       replay_ ? page_of(*replay_, request_.replay, language).fields : advice_page({language}).fields)
+    if (const auto field = config::field_with_key(shown.key); field && !request_.cluster.has(*field))
+      values[*field] = shown.value;
+  return values;
+}
+
+std::vector<ShownRun> Inquiry::runs(Language language) const {
+  std::vector<ShownRun> all;
+  if (replay_) {
+    for (const incident::Explanation& one : replay_->explanations.all)
+      all.push_back({.says = one.text.in(language), .tree = one.scenario});
+    return all;
+  }
+  const advice::Page page = advice_page({language});
+  if (review_) {
+    for (const review::Risk& risk : review_->risks)
+      all.push_back({risk.harm.in(language) + ": " + risk.title.in(language),
+                     risk.scenario,
+                     risk.overrides,
+                     {},
+                     !risk.is_hunted && !page.matrix.empty()});
+    return all;
+  }
+  for (const advice::Page::MatrixGroup& group : page.matrix)
+    for (const advice::Page::MatrixRow& row : group.rows)
+      if (const advice::Page::MatrixCell& own = row.cells.front(); own.rank >= advice::Rank::degraded)
+        all.push_back({own.ending + ": " + row.title, own.scenario, own.overrides, {}, true});
+  return all;
+}
+
+}  // namespace netsplit::inquiry
