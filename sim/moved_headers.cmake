@@ -10,6 +10,7 @@ set(moved_headers
   "check/declared_by.hpp check/lookup.hpp"
   "check/pages.hpp base/pages.hpp"
   "check/register_history.hpp check/histories/register.hpp"
+  "clusters/advice/erlang_faults.hpp clusters/advice/catalogue.hpp"
   "cli/alternatives.hpp cli/describe/alternatives.hpp"
   "cli/asked_about.hpp explain/parse_question.hpp"
   "cli/batch_flags.hpp cli/batch/batch_flags.hpp"

@@ -6,8 +6,7 @@
 
 #include "sim/batch/conditions.hpp"
 #include "sim/batch/ranking.hpp"
-#include "sim/clusters/advice/akka/akka.hpp"
-#include "sim/clusters/advice/database/database.hpp"
+#include "sim/clusters/advice/subject.hpp"
 
 namespace netsplit::advice {
 
@@ -55,13 +54,6 @@ bool mentions(const batch::Plan& plan, std::string_view parameter) {
 
 std::vector<std::string> configuration_lines(const Candidate& candidate, const Study& study) {
   return subject_of(study.system).lines(candidate, study);
-}
-
-const Subject& subject_of(std::string_view system) {
-  static const Akka akka;
-  static const Database database;
-  if (std::ranges::count(kDatabases, system) > 0) return database;
-  return akka;
 }
 
 }  // namespace netsplit::advice

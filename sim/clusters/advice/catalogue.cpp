@@ -76,7 +76,7 @@ double read_rate(Reading& reading, const Spot& spot) {
 }
 
 void check_times(Reading& reading, const Spot& spot) {
-  if (spot.json() == Json(kSafePausePlaceholder)) return;
+  if (spot.json() == Json(kSafePausePlaceholder) || spot.json() == Json(kLongestPausePlaceholder)) return;
   if (spot->is_array() && spot->items().size() != 2) return reading.error(spot, say(kWrongRange));
   const auto low = reading.read_time(spot->is_array() ? Spot(spot, 0) : spot);
   const auto high = spot->is_array() ? reading.read_time(Spot(spot, 1)) : low;
@@ -111,13 +111,15 @@ std::vector<std::string> keys_for(const Json& step) {
 void check_step(Reading& reading, const Spot& step, bool is_first, const Subject& subject) {
   if (!step->is_object()) return reading.wrong_kind(step, kStepWanted);
   const std::vector<std::string> keys = keys_for(step.json());
+  // The protocol declares the further keys of its action.
+  const bool has_action = step->find("do") != nullptr;
   for (const JsonMember& member : step->members()) {
     const Spot spot(step, member);
     const bool is_wait = member.key == "delay" && step->find("degrade") == nullptr;
     if (member.key == "at" || member.key == "after" || member.key == "name" || (is_wait && is_first))
       reading.error_at_key(spot, say(kOwnStart, shown(member.key)), say(kOwnStartHint));
     else if (std::ranges::count(kRangeKeys, member.key) > 0) check_times(reading, spot);
-    else if (std::ranges::count(keys, member.key) == 0)
+    else if (std::ranges::count(keys, member.key) == 0 && !has_action)
       reading.unknown(spot, kNoStepKey, member.key, keys, true);
     else if (member.key == "times") reading.read_whole(spot, 1, 100);
     else if (spot->is_string() && member.key != "title") check_placeholders(reading, spot, subject);

@@ -17,7 +17,8 @@ enum class Hits : std::uint8_t { member, zone, part, minority, half, majority };
 /// The node sets that steps can name, in the order of Placement::sets.
 inline constexpr std::string_view kNodePlaceholders[] = {"{hit}", "{next}", "{remaining}", "{rest}",
                                                          "{lease}"};
-inline constexpr std::string_view kSafePausePlaceholder = "{safe-pause}";
+inline constexpr std::string_view kSafePausePlaceholder = "{safe-pause}",
+                                  kLongestPausePlaceholder = "{longest-pause}";
 /// The keys of a step that take a range of times.
 inline constexpr std::string_view kRangeKeys[] = {"for", "every", "delay"};
 
@@ -42,9 +43,10 @@ struct Catalogue {
   std::vector<CatalogueEntry> entries;
 };
 
-/// The texts of faults.json and database/faults.json. The build compiles them in.
+/// The texts of the three files faults.json. The build compiles them in.
 std::string_view shipped_faults();
 std::string_view shipped_database_faults();
+std::string_view shipped_erlang_faults();
 
 /// An empty path reads the shipped catalogue. Throws BadInput with all errors of the file.
 Catalogue read_catalogue(const std::string& path, std::string_view system = "pekko");

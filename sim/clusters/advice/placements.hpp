@@ -12,7 +12,7 @@ namespace netsplit::advice {
 
 /// Nodes are numbered: the members, the newcomers of a rollout, and the lease service.
 struct Placement {
-  /// "oldest", "other", "other2", "later-oldest".
+  /// "oldest", "other", "other2", "later-oldest". Empty if all members are alike.
   std::string name;
   /// The chance that the fault hits such members.
   double share = 0;

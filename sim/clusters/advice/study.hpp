@@ -109,12 +109,13 @@ inline constexpr std::string_view kFullStop = "full-stop-host";
 constexpr Duration safe_pause(Duration longest) { return longest * 3 / 2; }
 
 inline constexpr std::string_view kPostgres = "postgres", kRepmgr = "repmgr", kRedis = "redis";
+inline constexpr std::string_view kErlang = "erlang";
 inline constexpr std::string_view kDatabases[] = {kPostgres, kRepmgr, kRedis};
 
 struct Study {
   /// "shop: 9 members in 3 zones (3+3+3), 12 during a rollout"
   UserText title;
-  /// "pekko", "akka", "akka.net", or one of kDatabases.
+  /// "pekko", "akka", "akka.net", kErlang, or one of kDatabases.
   std::string system = "pekko";
   /// The members of each zone.
   std::vector<std::size_t> zones;

@@ -11,7 +11,6 @@
 #include "sim/batch/ranking.hpp"
 #include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/candidates.hpp"
-#include "sim/clusters/advice/erlang_faults.hpp"
 #include "sim/clusters/advice/goal_faults.hpp"
 #include "sim/clusters/advice/outcomes.hpp"
 #include "sim/clusters/advice/placements.hpp"
@@ -38,7 +37,7 @@ constexpr Text kAllRolesCount{
     "Una estrategia cuenta a todos los miembros, salvo que nombre un rol: --strategies 'keep-majority(role=NAME)'"};
 constexpr Text kOfFile{"Members: {}.", "Miembros: {}."};
 
-/// "cluster#crash.oldest&nodes=9" has this in place of a file.
+/// "cluster#crash.oldest&nodes=9" has this in place of a file. The scenarios of Erlang have kErlang there.
 constexpr std::string_view kNoFile = "cluster";
 
 UserText cluster_title(const Cluster& cluster, const Study& study) {
@@ -97,11 +96,17 @@ Study describe_study(const Campaign& campaign) {
 
 void add_scenarios(const Campaign& campaign, const std::string& folder, batch::Plan& plan) {
   const ClusterRequest& request = campaign.request;
+  const bool is_erlang = request.system == kErlang;
   for (const PlacedFault& placed : campaign.faults)
     for (const TrialScenario& one : placed.trials) {
-      std::string path = fmt::format("{}#{}", request.members.empty() ? kNoFile : request.members, one.name);
+      std::string path = fmt::format("{}#{}",
+                                     is_erlang                 ? kErlang
+                                     : request.members.empty() ? kNoFile
+                                                               : request.members,
+                                     one.name);
       for (const auto& [field, value] : one.fields.empty() ? request.spelled() : one.fields)
-        if (field != Field::failover) path += fmt::format("&{}={}", key_of(field), value);
+        if (field != Field::failover && (field != Field::system || !is_erlang))
+          path += fmt::format("&{}={}", key_of(field), value);
       if (!folder.empty())
         path = fmt::format("{}/{}{}.json", folder, one.name,
                            one.fields.empty() ? "" : fmt::format(".of-{}", one.trial.size));
@@ -134,7 +139,8 @@ TypedFields take_fields(std::string& name) {
 std::vector<std::pair<PlacedFault, bool>> possible_faults(Catalogue catalogue, const Cluster& cluster,
                                                           bool is_shipped) {
   if (is_shipped) fit_shipped_faults(cluster, catalogue);
-  std::vector<CatalogueEntry> required = goal_faults(cluster);
+  std::vector<CatalogueEntry> required;
+  if (subject_of(cluster.system).rules().has_resolver) required = goal_faults(cluster);
   for (const CatalogueEntry& entry : read_catalogue("", cluster.system).entries)
     if (entry.fault.name == kSafetyPause && !cluster.goal.empty()) required.insert(required.begin(), entry);
   const auto name_of = [](const CatalogueEntry& entry) { return std::string_view(entry.fault.name); };
@@ -193,8 +199,7 @@ Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
     if (is_required || (names.empty() ? is_usual : std::ranges::count(names, placed.fault.name) > 0))
       campaign.faults.push_back(std::move(placed));
   }
-  const std::vector<clusters::UsualSplit> splits =
-      cluster.may_lose ? std::vector<clusters::UsualSplit>{} : clusters::usual_splits(cluster.model);
+  const std::vector<clusters::UsualSplit> splits = subject_of(cluster.system).fixed_splits(cluster);
   for (const std::string& name : names) {
     if (std::ranges::count(known, name) > 0 || clusters::find_split(campaign.splits, name) != nullptr)
       continue;
@@ -268,11 +273,7 @@ std::optional<Json> named_scenario(const std::string& path) {
   if (hash == std::string::npos || hash == 0 || std::filesystem::exists(path, none)) return {};
   ClusterRequest request = cluster_request(typed);
   if (!request.nodes) request.members = name.substr(0, hash);
-  for (const ErlangFault& fault : erlang_faults())
-    if (name == fmt::format("{}#{}", kErlangFile, fault.name) && request.members.empty()) {
-      const Cluster cluster = read_cluster(request);
-      return erlang_scenario(fault, cluster.size(), cluster.longest_pause);
-    }
+  else if (name.substr(0, hash) == kErlang) request.system = kErlang;
   name.erase(0, hash + 1);
   const std::string fault = name.substr(0, name.find('.'));
   Campaign campaign = campaign_for(request, read_cluster(request), {fault});

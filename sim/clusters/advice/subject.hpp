@@ -10,6 +10,7 @@
 #include "sim/clusters/advice/outcomes.hpp"
 #include "sim/clusters/advice/placements.hpp"
 #include "sim/clusters/config/procedure.hpp"
+#include "sim/clusters/usual_splits.hpp"
 #include "sim/report/measures/run_ending.hpp"
 
 namespace netsplit::advice {
@@ -21,6 +22,9 @@ struct HealthyCluster {
   Duration formed{0};
   /// It begins within this time, so that it meets the timers in each phase.
   Duration start_window = std::chrono::seconds{5};
+  /// The delay of a message.
+  Json delay{{"lognormal", {{"median", "1ms"}, {"p99", "5ms"}}}};
+  Duration least_length{0};
 };
 
 struct MeasuredRun {
@@ -87,9 +91,12 @@ struct Rules {
   /// The failover time and the limits follow from one timeout. Few runs measure them, a limit may meet a goal
   /// without a margin, and the reports compare the values of that timeout.
   bool has_one_timeout = false;
-  /// Crashes and partitions of the catalogue can last until the end of a run. Otherwise those that the
-  /// cluster must survive stand for them.
+  /// Crashes and partitions of the catalogue can last until the end of a run. Otherwise the rule counts
+  /// those that the cluster must survive as lasting ones.
   bool has_endless_faults = false;
+  /// The system decides which side of a partition continues. Otherwise a review gives no verdict, and tests
+  /// no goal.
+  bool has_resolver = true;
   /// A value of --set that makes a scenario fail if the whole cluster stops. Empty if it does so anyway.
   std::string_view expects_no_stop{};
 };
@@ -105,6 +112,7 @@ struct KeyChanges {
 
 struct Advice;
 
+/// The functions that are not pure suit a system without strategies, rollouts and warnings.
 class Subject {
  public:
   virtual ~Subject() = default;
@@ -118,6 +126,8 @@ class Subject {
   virtual std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const = 0;
   virtual HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
                                  const Placement& placement) const = 0;
+  /// The splits that --splits can name beside the catalogue.
+  virtual std::vector<clusters::UsualSplit> fixed_splits(const Cluster& cluster) const;
 
   /// Adds the axes of the competing settings, unless the plan sets them. Requires the plan's scenarios.
   virtual void add_axes(const Cluster& cluster, Study& study, batch::Plan& plan) const = 0;
@@ -129,12 +139,12 @@ class Subject {
   virtual std::vector<Variation> variations(const Candidate& candidate, const Study& study) const = 0;
   /// Turns settings into values of --set for one scenario. Leaves out those that do not affect its fault.
   virtual std::vector<std::string> sets_for(const Settings& settings, const Fault& fault, const Trial& trial,
-                                            const Json& scenario) const = 0;
+                                            const Json& scenario) const;
 
   /// "all stop", "3 of 9 left".
   virtual UserText ending(const Outcome& outcome, const Study& study) const = 0;
   /// Says what the cluster lacks, if no setting passes.
-  virtual std::string needs(const Advice& advice, Language language) const = 0;
+  virtual std::string needs(const Advice& advice, Language language) const;
   virtual std::vector<UserText> untested(const Advice& advice) const = 0;
   /// The lines of the system's settings file: all of them, or only those that differ from `from`.
   virtual std::vector<std::string> lines(const Candidate& candidate, const Study& study) const = 0;
@@ -145,12 +155,12 @@ class Subject {
   /// The same change in a few words.
   virtual std::string change(const Candidate& to, const Candidate& from, const Study& study) const = 0;
   /// The settings as the readers of the system's files give them.
-  virtual config::Parameters parameters(const Settings& settings) const = 0;
+  virtual config::Parameters parameters(const Settings& settings) const;
   /// How many of a trial's warnings are only about the further members of a rollout. They are its last ones.
   virtual std::size_t passing_warnings(const Candidate& candidate, const Trial& trial,
-                                       const Study& study) const = 0;
+                                       const Study& study) const;
   /// The key that delays a failover even with the shortest timeout. May be empty.
-  virtual std::string slowing_key(const Candidate& candidate) const = 0;
+  virtual std::string slowing_key(const Candidate& candidate) const;
 
   /// The measures that outcome() reads, beyond the usual ones.
   virtual std::vector<std::string> measures(const Study& study) const = 0;
@@ -160,7 +170,7 @@ class Subject {
   /// Changes `own` so that its run also asks the strategies of the rivals, which differ from it in nothing
   /// else. After the run, the result says by rival whether it has always decided alike.
   virtual std::shared_ptr<const std::vector<bool>> consult(Scenario& own, std::span<const Scenario> rivals,
-                                                           std::uint64_t seed) const = 0;
+                                                           std::uint64_t seed) const;
 };
 
 /// `system` is as in Study.

@@ -46,8 +46,8 @@ class TrialWriter {
       : entry_(entry), cluster_(cluster), placement_(placement), draw_(draw) {}
 
   TrialScenario write(const UserText& title) const {
-    const std::string name =
-        entry_.fault.name + "." + placement_.name + (entry_.draws > 1 ? fmt::format(".{}", draw_ + 1) : "");
+    const std::string name = entry_.fault.name + (placement_.name.empty() ? "" : "." + placement_.name) +
+                             (entry_.draws > 1 ? fmt::format(".{}", draw_ + 1) : "");
     HealthyCluster parts = subject_of(cluster_.system).healthy(entry_, cluster_, placement_);
     // Each draw meets the members' timers in another phase.
     const Duration start = parts.formed + std::chrono::milliseconds{370} * static_cast<std::int64_t>(draw_);
@@ -57,15 +57,14 @@ class TrialWriter {
     const NodeSet& hit = placement_.sets.front();
     const UserText about = say(subject_of(cluster_.system).terms().trial, title, placement_.texts.front(),
                                cluster_.model.members[placement_.oldest.index()].name);
-    const Json delay{{"lognormal", {{"median", "1ms"}, {"p99", "5ms"}}}};
+    const Duration length = std::max(parts.least_length, start + longest + parts.start_window + kSpareTime);
     Json scenario{{"name", name},
                   {"about", {{"en", about.en}, {"es", about.es}}},
-                  {"length", time_word(std::chrono::ceil<std::chrono::seconds>(
-                                 start + longest + parts.start_window + kSpareTime))},
+                  {"length", time_word(std::chrono::ceil<std::chrono::seconds>(length))},
                   {"settle", true},
                   {"params", parts.params},
                   {"nodes", parts.nodes},
-                  {"network", {{"delay", delay}}},
+                  {"network", {{"delay", parts.delay}}},
                   {"timeline", parts.timeline},
                   {"expect", parts.expectations}};
     return {name,
@@ -104,6 +103,7 @@ class TrialWriter {
     if (value == nullptr) return {};
     const auto time = [&](const Json& text) {
       if (text == Json(kSafePausePlaceholder)) return safe_pause(cluster_.longest_pause);
+      if (text == Json(kLongestPausePlaceholder)) return cluster_.longest_pause;
       return text.is_string() ? batch::time_of_label(text.text()).value_or(Duration{0}) : Duration{0};
     };
     if (!value->is_array()) return {time(*value), time(*value)};
@@ -122,9 +122,12 @@ class TrialWriter {
     const std::string name = position == 0 ? std::string(kFirstStep) : "fault" + suffix;
     const TimeRange lasts = range_of(given.find("for")), every = range_of(given.find("every")),
                     delay = range_of(given.find("delay"));
-    Json step{{"name", name}};
+    // A later step needs neither a name nor a trigger if all its times are fixed.
+    const bool is_fixed =
+        position > 0 && start.low == start.high && delay.low == delay.high && lasts.low == lasts.high;
+    Json step = is_fixed ? Json{{"at", time_word(start.low + delay.low)}} : Json{{"name", name}};
     if (position == 0) step.add("title", {{"es", "fallo"}}).add("at", start.law());
-    else
+    else if (!is_fixed)
       step.add("title",
                {{"en", fmt::format("fault {}", position + 1)}, {"es", fmt::format("fallo {}", position + 1)}})
           .add("after", kFirstStep);
@@ -135,7 +138,7 @@ class TrialWriter {
         step.add(member.key, with_value(step[member.key].text(),
                                         subject_of(cluster_.system).placeholders()[p], placement_.texts[p]));
     }
-    if (given.find("delay") != nullptr) step.add("delay", delay.law());
+    if (given.find("delay") != nullptr && !is_fixed) step.add("delay", delay.law());
     if (given.find("every") != nullptr) step.add("every", time_word(every.middle()));
     // "for" takes no distribution, so a step of its own ends the fault where a verb can do that.
     const bool is_pause = given.find("pause") != nullptr,
@@ -165,9 +168,11 @@ Fault fault_in(const CatalogueEntry& entry, const Cluster& cluster) {
   Fault fault = entry.fault;
   if (entry.is_per_member) fault.per_year *= static_cast<double>(cluster.size());
   const auto title = [&](Language language) {
-    return with_value(with_value(entry.fault.title.in(language), "{part}",
-                                 (cluster.zones.size() > 1 ? kAZone : kAMinority).in(language)),
-                      kSafePausePlaceholder, duration_text(safe_pause(cluster.longest_pause), language));
+    std::string text = entry.fault.title.in(language);
+    text = with_value(text, "{part}", (cluster.zones.size() > 1 ? kAZone : kAMinority).in(language));
+    text = with_value(text, kLongestPausePlaceholder, duration_text(cluster.longest_pause, language));
+    return with_value(text, kSafePausePlaceholder,
+                      duration_text(safe_pause(cluster.longest_pause), language));
   };
   fault.title = {title(Language::english), title(Language::spanish)};
   return fault;

@@ -59,21 +59,18 @@ Json explanation_json(const Explanation& explanation, const Replay& replay, Lang
 }
 
 Json what_if_json(const Replay& replay) {
+  const advice::Terms& terms =
+      advice::subject_of(replay.incident.is_erlang ? advice::kErlang : "pekko").terms();
   Json all = Json::array();
   for (const WhatIfTable& table : replay.what_if)
     for (const WhatIf& row : table.rows) {
       Json endings = Json::array();
-      for (const auto& [outcome, runs] : row.endings) {
-        Json entry{{"two-clusters", outcome.ending == advice::Ending::unsafe_at_end},
-                   {"undecided", outcome.ending == advice::Ending::stalled},
-                   {"lost", outcome.lost},
-                   {"runs", runs}};
-        if (!replay.incident.is_erlang)
-          entry.add(
-              "ending",
-              advice::subject_of("pekko").terms().ending_keys[static_cast<std::size_t>(outcome.ending)]);
-        endings.push(std::move(entry));
-      }
+      for (const auto& [outcome, runs] : row.endings)
+        endings.push({{"two-clusters", outcome.ending == advice::Ending::unsafe_at_end},
+                      {"undecided", outcome.ending == advice::Ending::stalled},
+                      {"lost", outcome.lost},
+                      {"runs", runs},
+                      {"ending", terms.ending_keys[static_cast<std::size_t>(outcome.ending)]}});
       all.push({{"condition", kConditions[static_cast<std::size_t>(table.condition)]},
                 {"ended", table.ended == 0 ? Json() : time_json(table.ended, replay)},
                 {"change", row.change},

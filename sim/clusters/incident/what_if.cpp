@@ -7,6 +7,7 @@
 #include <set>
 
 #include "sim/clusters/advice/akka/akka.hpp"
+#include "sim/clusters/advice/erlang/erlang.hpp"
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/incident/scenario.hpp"
 
@@ -68,7 +69,7 @@ Outcome outcome_of(const Run& run, const RunEnding& ending, const Incident& inci
     if (event.kind == Kind::timeout || event.kind == Kind::closed)
       lost.insert(std::minmax(event.node, event.peer));
   }
-  if (incident.is_erlang) return {lost.empty() ? Ending::unharmed : Ending::recovered, lost.size()};
+  if (incident.is_erlang) return {lost.empty() ? Ending::unharmed : advice::kLostConnection, lost.size()};
   const std::size_t members = incident.members.size();
   if (ending.has_harm(MetricRole::split_cluster)) lost.clear();
   const std::size_t downed = ending.ends_in(MetricRole::stopped) ? members : std::min(lost.size(), members);

@@ -136,19 +136,19 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
     request.system = advice::system_called(config::Product{product.family}.name());
     take_counts(settings, request);
   }
+  if (product.is_erlang()) request = mesh_of(request);
   const UserText scope = keep_one_centre(settings, request);
   advice::Cluster cluster = advice::read_cluster(request);
   cluster.programs = programs;
-  if (product.is_erlang())
-    return {nullptr, [=, &registry, &options] {
-              return closed(review_erlang(settings, cluster, registry, options), {}, request.names);
-            }};
   if (product.is_database()) {
     cluster.product = product.name();
     cluster.are_arbiters_assumed = !has_arbiter_zones;
   }
-  const PendingReview pending = (product.is_database() ? begin_database_review : begin_akka_review)(
-      std::move(settings), advice::campaign_for(request, cluster, {}), registry, options);
+  const auto begin = product.is_database() ? begin_database_review
+                     : product.is_erlang() ? begin_erlang_review
+                                           : begin_akka_review;
+  const PendingReview pending =
+      begin(std::move(settings), advice::campaign_for(request, cluster, {}), registry, options);
   return {pending.search,
           [finish = pending.finish, scope, names = request.names] { return closed(finish(), scope, names); }};
 }

@@ -1,5 +1,5 @@
 #pragma once
-// A review in steps, so that a browser can make its runs. The reviews of Akka and of a database share them.
+// A review in steps, so that a browser can make its runs. The reviews of all systems share them.
 
 #include "sim/clusters/advice/page/page.hpp"
 #include "sim/clusters/advice/search/search.hpp"
@@ -9,7 +9,7 @@ namespace netsplit::review {
 
 /// A review whose runs have not begun.
 struct PendingReview {
-  /// The caller may make its runs first. Null for Erlang.
+  /// The caller may make its runs first.
   std::shared_ptr<advice::Search> search;
   /// Makes the remaining runs, once. Throws BadInput.
   std::function<Review()> finish;
@@ -20,11 +20,13 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
                            const LoadedPrograms& programs, const Registry& registry,
                            const ReviewOptions& options);
 
-/// Two of the reviews behind begin_review().
+/// The reviews behind begin_review().
 PendingReview begin_akka_review(config::Settings settings, const advice::Campaign& campaign,
                                 const Registry& registry, const ReviewOptions& options);
 PendingReview begin_database_review(config::Settings settings, const advice::Campaign& campaign,
                                     const Registry& registry, const ReviewOptions& options);
+PendingReview begin_erlang_review(config::Settings settings, const advice::Campaign& campaign,
+                                  const Registry& registry, const ReviewOptions& options);
 
 /// `program` begins the commands.
 advice::Page page_of(const Review& review, const std::string& program, Language language);

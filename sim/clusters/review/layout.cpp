@@ -69,4 +69,12 @@ UserText keep_one_centre(const config::Settings& settings, advice::ClusterReques
   return say(kOwnPartitions, say(kNamedCentre, shown(zone->name), zone->members.size()));
 }
 
+advice::ClusterRequest mesh_of(const advice::ClusterRequest& request) {
+  const std::size_t nodes = advice::read_cluster(request).size();
+  return {.names = request.names,
+          .nodes = advice::SizeRange{nodes, nodes},
+          .system = std::string(advice::kErlang),
+          .goal = request.goal};
+}
+
 }  // namespace netsplit::review

@@ -13,4 +13,7 @@ void take_counts(config::Settings& settings, advice::ClusterRequest& request);
 /// cluster with one data centre. Throws BadInput.
 UserText keep_one_centre(const config::Settings& settings, advice::ClusterRequest& request);
 
+/// Returns the request for Erlang nodes. Only their number and the longest pause count. Throws BadInput.
+advice::ClusterRequest mesh_of(const advice::ClusterRequest& request);
+
 }  // namespace netsplit::review

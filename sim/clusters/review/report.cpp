@@ -75,6 +75,10 @@ constexpr Text kRestartsHeading{"Restarts", "Reinicios"};
 constexpr Text kHuntEffort{", and {} more with random cuts", ", y {} más con cortes al azar"};
 constexpr Text kEffortOf{"{} runs{}.", "{} ejecuciones{}."};
 
+bool has_verdict(const Review& review) {
+  return advice::rules_of(review.examination->advice.study).has_resolver;
+}
+
 std::string watch_command(const Risk& risk, const std::string& program) {
   return advice::command_for(program + " gui", risk.scenario, risk.overrides);
 }
@@ -165,7 +169,7 @@ void add_remedy_fixes(const Review& review, advice::Page& page) {
     advice::Page::Fix fix = remedy_fix(*risk.remedy, review.settings, page.language);
     // Erlang's settings never fail the review, so the first remedy of their own risks takes the place of a
     // fix.
-    if (!review.examination && page.fix.lines.empty() && !risk.is_usual) page.fix = fix;
+    if (!has_verdict(review) && page.fix.lines.empty() && !risk.is_usual) page.fix = fix;
     if (fix.lines != page.fix.lines &&
         std::ranges::count(page.remedy_fixes, fix.lines, &advice::Page::Fix::lines) == 0)
       page.remedy_fixes.push_back(std::move(fix));
@@ -290,9 +294,8 @@ std::string review_text(const Review& review, const std::string& program, bool h
   TextPage page(colour);
   add_risks(page, review, program, language);
   config::add_list(page, kRestartsHeading.in(language), config::texts_in(review.restarts, language));
-  if (review.examination)
-    for (const auto& [title, endings] : advice::Wording(review.examination->advice, language).shown_faults())
-      config::add_list(page, title, endings);
+  for (const auto& [title, endings] : advice::Wording(review.examination->advice, language).shown_faults())
+    config::add_list(page, title, endings);
   config::add_key_lists(page, review.settings, language);
   config::add_list(page, config::kAssumedHeading.in(language), config::texts_in(review.assumed, language));
   page.line("");
@@ -304,7 +307,7 @@ std::string review_text(const Review& review, const std::string& program, bool h
 
 advice::Page page_of(const Review& review, const std::string& program, Language language) {
   const config::Settings& settings = review.settings;
-  advice::Page page = (review.examination ? examined_page : erlang_page)(review, program, language);
+  advice::Page page = (has_verdict(review) ? examined_page : erlang_page)(review, program, language);
   add_remedy_fixes(review, page);
   add_unread(settings, page);
   if (!review.scope.empty()) page.verdict.insert(page.verdict.begin(), {review.scope.in(language)});
@@ -330,7 +333,7 @@ advice::Page page_of(const Review& review, const std::string& program, Language 
   for (auto& [heading, items] : config::key_lists(settings, language))
     folds.push_back({heading, std::move(items)});
   folds.push_back({format(language, config::kAssumedHeading),
-                   config::texts_in(review.examination ? settings.assumed : review.assumed, language)});
+                   config::texts_in(has_verdict(review) ? settings.assumed : review.assumed, language)});
   page.folds.insert(page.folds.begin(), folds.begin(), folds.end());
   return page;
 }
@@ -355,7 +358,7 @@ Json review_json(const Review& review, const std::string& program, Language lang
          {"scenario", risk.scenario},
          {"seed", risk.overrides.seed.value_or(1)},
          {"set", risk.overrides.sets}});
-  const Examination* const examined = review.examination.get();
+  const Examination& examined = *review.examination;
   const advice::Page page = page_of(review, program, language);
   return {{"format", 1},
           {"safe", review.finding > Finding::safe ? Json() : Json(review.is_safe())},
@@ -371,8 +374,8 @@ Json review_json(const Review& review, const std::string& program, Language lang
           {"settings", to_json(review.settings, language)},
           {"assumed", config::texts_in(review.assumed, language)},
           {"runs", review.runs + review.hunted},
-          {"advice", examined != nullptr
-                         ? advice::advice_json(examined->advice, examined->prepared, program, language)
+          {"advice", has_verdict(review)
+                         ? advice::advice_json(examined.advice, examined.prepared, program, language)
                          : Json()},
           {"page", to_json(page)}};
 }

@@ -54,7 +54,7 @@ enum class Finding : std::uint8_t {
   not_understood
 };
 
-/// The runs behind a review of Akka, Pekko or a database.
+/// The runs behind a review.
 struct Examination {
   batch::Prepared prepared;
   advice::Advice advice{};
@@ -74,7 +74,6 @@ struct Review {
   std::uint64_t runs = 0, hunted = 0;
   /// The user's catalogue lacks some of the shipped faults.
   bool is_partial = false;
-  /// Null for Erlang.
   std::shared_ptr<const Examination> examination{};
   /// There is no resolver, a restart gives a split brain that the defaults avoid, the goal is missed, or a
   /// key was not understood.
@@ -98,9 +97,6 @@ struct ReviewOptions {
   /// Every change runs the whole catalogue, and the hunt also tests the defaults.
   bool is_exhaustive = false;
 };
-
-Review review_erlang(config::Settings settings, const advice::Cluster& cluster, const Registry& registry,
-                     const ReviewOptions& options);
 
 /// Returns the parameters with the role and the referee as nodes of the cluster. Adds what it has to assume.
 config::Parameters parameters_in(const advice::Cluster& cluster, const config::FieldNames& names,

@@ -17,6 +17,9 @@ class Akka final : public Subject {
   std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override {
     return placements_of(entry, cluster);
   }
+  std::vector<clusters::UsualSplit> fixed_splits(const Cluster& cluster) const override {
+    return clusters::usual_splits(cluster.model);
+  }
   UserText ending(const Outcome& outcome, const Study& study) const override;
   std::string needs(const Advice& advice, Language language) const override;
   std::vector<UserText> untested(const Advice& advice) const override;

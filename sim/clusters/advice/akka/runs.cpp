@@ -16,6 +16,16 @@ constexpr std::string_view kTwoSingletons = "double-authority";
 std::string began_of(const Trial& trial) { return "began(" + trial.step + ")"; }
 std::string ended_of(const Trial& trial) { return "ended(" + trial.step + ")"; }
 
+/// The advice is about the cluster and its singleton. The register of the fixed splits stands for an
+/// application, so its harms do not count.
+RunEnding of_cluster(RunEnding ending) {
+  std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) {
+    const batch::MeasureMeaning& meaning = ending.entry(harm).meaning;
+    return meaning.role != MetricRole::split_cluster && meaning.subject != kTwoSingletons;
+  });
+  return ending;
+}
+
 /// Refines the ending of a run by the size of the cluster, and by the side on which its clients are.
 Ending cell_ending(const RunEnding& ending, const Outcome& outcome, bool is_stranded) {
   switch (ending.kind()) {
@@ -79,7 +89,7 @@ void replace_strategy(StackEntry& entry, const AnyStrategy& strategy) {
 }  // namespace
 
 Ending akka_ending(const RunEnding& ending, std::size_t left, std::size_t members) {
-  return cell_ending(ending, {.left = left, .members = members}, false);
+  return cell_ending(of_cluster(ending), {.left = left, .members = members}, false);
 }
 
 std::vector<std::string> Akka::measures(const Study& study) const {
@@ -94,13 +104,7 @@ Outcome Akka::outcome(const MeasuredRun& run, const Trial& trial, const Study& s
   constexpr double kNever = 1e18;
   const auto time = [&](std::string_view measure) { return Duration{run.value(measure).value_or(0)}; };
   const CutOff cuts_off = study.faults[trial.fault].cuts_off;
-  RunEnding ending = run.ending;
-  // The advice is about the cluster and its singleton. The register of the fixed splits stands for an
-  // application.
-  std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) {
-    const batch::MeasureMeaning& meaning = ending.entry(harm).meaning;
-    return meaning.role != MetricRole::split_cluster && meaning.subject != kTwoSingletons;
-  });
+  const RunEnding ending = of_cluster(run.ending);
 
   Outcome outcome{.left = static_cast<std::size_t>(ending.running_members),
                   .members = trial.members,

@@ -20,16 +20,11 @@ class Database final : public Subject {
   Candidate candidate(const batch::Configuration& configuration, const std::vector<std::string>& labels,
                       const Study& study, const batch::Plan& plan) const override;
   std::vector<Variation> variations(const Candidate& candidate, const Study& study) const override;
-  std::vector<std::string> sets_for(const Settings& settings, const Fault& fault, const Trial& trial,
-                                    const Json& scenario) const override;
   std::vector<std::string> lines(const Candidate& candidate, const Study& study) const override;
   std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,
                                          const Study& study) const override;
   KeyChanges key_changes(const Settings& to, const Settings* from, const Study& study) const override;
   std::string change(const Candidate& to, const Candidate& from, const Study& study) const override;
-  std::size_t passing_warnings(const Candidate&, const Trial&, const Study&) const override { return 0; }
-  config::Parameters parameters(const Settings& settings) const override { return {.values = settings}; }
-  std::string slowing_key(const Candidate&) const override { return ""; }
 
   // results.cpp
   const Terms& terms() const override;
@@ -41,10 +36,6 @@ class Database final : public Subject {
   Outcome outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const override;
   /// It exceeds the timeout of a connection between servers.
   Duration quiet_time(const Blueprint&) const override { return std::chrono::seconds{70}; }
-  std::shared_ptr<const std::vector<bool>> consult(Scenario&, std::span<const Scenario> rivals,
-                                                   std::uint64_t) const override {
-    return std::make_shared<const std::vector<bool>>(rivals.size());
-  }
 };
 
 inline constexpr Text kNotForDatabases{"this flag does not apply to a database",

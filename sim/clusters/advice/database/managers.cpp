@@ -276,11 +276,6 @@ std::vector<Settings> database_changes(const Settings& own, const Study& study) 
   return all;
 }
 
-std::vector<std::string> Database::sets_for(const Settings& settings, const Fault&, const Trial&,
-                                            const Json&) const {
-  return config::Parameters{.values = settings}.sets("");
-}
-
 std::vector<std::string> Database::lines(const Candidate& candidate, const Study& study) const {
   const auto [to, from] = from_unknown(candidate.settings, study);
   return config::database_lines(to, from);

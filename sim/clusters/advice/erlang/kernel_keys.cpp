@@ -1,0 +1,120 @@
+// The terms of Erlang, and the keys of its kernel that a review may change.
+
+#include <fmt/ranges.h>
+
+#include <set>
+
+#include "sim/base/say.hpp"
+#include "sim/clusters/advice/erlang/erlang.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+constexpr const char* kAutoConnect = "beam.dist-auto-connect";
+
+constexpr std::string_view kErlangEndingKeys[] = {"connected", "recovered", "disconnected",
+                                                  "others-disconnected", "stays-disconnected"};
+/// By Ending. No run of Erlang has a later one.
+constexpr Text kErlangEndings[] = {{"all stay connected", "todos siguen conectados"},
+                                   {"the node connects again", "el nodo vuelve a conectarse"},
+                                   {"the node is disconnected", "el nodo queda desconectado"},
+                                   {"healthy connections close too", "se cierran también conexiones sanas"},
+                                   {"the node stays disconnected", "el nodo sigue desconectado"}};
+constexpr Text kCrashNoticed{"the others notice", "los demás lo notan"},
+    kCrashUnnoticed{"nobody notices", "nadie lo nota"};
+constexpr Text kErlangMissed[] = {
+    {"a crash is noticed after up to {}", "una caída tarda hasta {} en notarse"},
+    {"a pause of {} can disconnect a node", "una pausa de {} puede desconectar un nodo"},
+    {"a cut of {} can disconnect a node", "un corte de {} puede desconectar un nodo"}};
+constexpr Text kErlangAvailable[1] = {};
+
+constexpr Terms kErlangTerms{
+    .ending_keys = kErlangEndingKeys,
+    .ranks = {},
+    .trial = {"{0}", "{0}"},
+    .keeps_in_pause = {"No connection is lost in a pause of {0}.",
+                       "No se pierde ninguna conexión con una pausa de {0}."},
+    .keeps_in_cut = {"No connection is lost in a cut of {1}.",
+                     "No se pierde ninguna conexión con un corte de {1}."},
+    .keeps_in_both = {"No connection is lost in a pause of {0} or a cut of {1}.",
+                      "No se pierde ninguna conexión con una pausa de {0} ni con un corte de {1}."},
+    .pause_kept = {"no connection is lost in a pause of", "sin desconexión en una pausa de"},
+    .cut_kept = {"no connection is lost in a cut of", "sin desconexión en un corte de"},
+    .beyond_limit = {"the node is disconnected", "el nodo queda desconectado"},
+    .interrupts = {},
+    .split_kinds = {},
+    .missed = kErlangMissed,
+    .repairs = {},
+    .failover = {"time to notice a crash", "tiempo en notar una caída"},
+    .minutes_a_year = {},
+    .untested = {"traffic, global names, Mnesia", "el tráfico, los nombres de global, Mnesia"},
+    .unavailable = kErlangAvailable,
+    .settings_file = {"vm.args", "vm.args"},
+    .timeout = "",
+    .settings_key = "lines",
+    .exceptions = {}};
+
+constexpr Rules kErlangRules{.excuses_defaults = true, .has_endless_faults = true, .has_resolver = false};
+
+}  // namespace
+
+const Terms& Erlang::terms() const { return kErlangTerms; }
+const Rules& Erlang::rules() const { return kErlangRules; }
+
+UserText Erlang::ending(const Outcome& outcome, const Study&) const {
+  if (outcome.left < outcome.members) return say(outcome.failover ? kCrashNoticed : kCrashUnnoticed);
+  return say(kErlangEndings[static_cast<std::size_t>(outcome.ending)]);
+}
+
+std::vector<UserText> Erlang::untested(const Advice&) const {
+  constexpr Text kApplication{"Your application's traffic, its global names, and Mnesia.",
+                              "El tráfico de su aplicación, sus nombres de global y Mnesia."};
+  return {say(kApplication)};
+}
+
+Candidate Erlang::candidate(const batch::Configuration& configuration, const std::vector<std::string>&,
+                            const Study&, const batch::Plan&) const {
+  Candidate candidate;
+  for (const std::string& set : configuration.overrides.sets)
+    candidate.settings[parameter_of(set)] = set.substr(set.find('=') + 1);
+  candidate.label = candidate.strategy = "Erlang";
+  candidate.changes = candidate.settings.size();
+  return candidate;
+}
+
+/// Turning prevent_overlapping_partitions off is no remedy: it can make the names of global differ.
+std::vector<Variation> Erlang::variations(const Candidate& candidate, const Study& study) const {
+  constexpr std::int64_t kUsualTickSeconds = 60;
+  const config::Parameters own = parameters(candidate.settings);
+  std::vector<Variation> all;
+  if (own.values.contains(kAutoConnect))
+    all.push_back({config::with_value(own, kAutoConnect, "always").values});
+  for (const std::int64_t seconds :
+       std::set<std::int64_t>{kUsualTickSeconds, 3 * (study.longest_pause / std::chrono::seconds{1})})
+    if (static_cast<double>(seconds) > own.seconds(config::kTickTime, kUsualTickSeconds))
+      all.push_back({config::with_value(own, config::kTickTime, fmt::format("{}s", seconds)).values});
+  return all;
+}
+
+KeyChanges Erlang::key_changes(const Settings& to, const Settings* from, const Study&) const {
+  const config::Settings file{{config::Family::erlang}, parameters(from != nullptr ? *from : Settings{})};
+  return {config::changes_to(parameters(to), file), file.product};
+}
+
+std::vector<std::string> Erlang::lines(const Candidate& candidate, const Study& study) const {
+  return changed_lines(candidate, {}, study);
+}
+
+std::vector<std::string> Erlang::changed_lines(const Candidate& to, const Candidate& from,
+                                               const Study& study) const {
+  std::vector<std::string> flags;
+  for (const config::Change& one : key_changes(to.settings, &from.settings, study).changes)
+    flags.push_back(one.flag());
+  return flags;
+}
+
+std::string Erlang::change(const Candidate& to, const Candidate& from, const Study&) const {
+  return config::changes_text(parameters(to.settings), {{config::Family::erlang}, parameters(from.settings)});
+}
+
+}  // namespace netsplit::advice
