@@ -1,5 +1,7 @@
 #include "gui/cluster/cluster_view.hpp"
 
+#include <fmt/format.h>
+
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
@@ -80,7 +82,7 @@ ClusterView::ClusterView(Desk& desk, std::vector<std::string> paths)
   lay_out();
   setFocusProxy(input.job == inquiry::Job::review ? static_cast<QWidget*>(nodes_) : area_);
   connect(nodes_, &QSpinBox::valueChanged, this, [this](int members) {
-    set_field(config::Field::nodes, members > 1 ? std::optional(std::to_string(members)) : std::nullopt);
+    set_field(config::Field::nodes, members > 1 ? std::optional(fmt::format("{}", members)) : std::nullopt);
   });
   start();
 }

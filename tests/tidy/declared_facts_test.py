@@ -27,8 +27,6 @@ OTHER_MEANINGS = {
     ("sim/check/histories/register.cpp", "register"),
     ("gui/model/badges/state_badge_reads.cpp", "register"),
     ("gui/model/scene/card.cpp", "service"),  # a noun for a node
-    ("gui/model/catalogue/studies.cpp", "lease"),  # the flag --lease, as are the next two
-    ("gui/page/live_cluster.cpp", "lease"),
     ("gui/page/live_cluster.cpp", "orders"),  # the runs that a search orders
     ("sim/batch/prepare.cpp", "probe.outage"),  # a measure that the results files of 0.2.0 lack
     ("gui/cluster/incident_lanes.cpp", "singleton"),  # the look of a band in a report
