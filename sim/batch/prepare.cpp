@@ -73,8 +73,8 @@ void put_recent_last(std::vector<MeasureEntry>& measures) {
 }
 
 /// Advice on a blueprint's settings. Groups whose stacks are alike have one and the same, which names none of
-/// them.
-std::vector<UserText> advice_on(const Problems& problems) {
+/// them. The user has not named the groups of a study, so its advice names no group at all.
+std::vector<UserText> advice_on(const Problems& problems, bool is_of_study) {
   std::vector<UserText> advice;
   std::map<std::string, std::size_t> known;
   for (const Problem& problem : problems.sorted()) {
@@ -82,7 +82,7 @@ std::vector<UserText> advice_on(const Problems& problems) {
     if (problem.pointer.starts_with("/expect/") || is_about_name(problem)) continue;
     const UserText& of_all = problem.for_any_group.empty() ? problem.message : problem.for_any_group;
     const auto [first, is_new] = known.emplace(of_all.en, advice.size());
-    if (is_new) advice.push_back(problem.message);
+    if (is_new) advice.push_back(is_of_study ? of_all : problem.message);
     else advice[first->second] = of_all;
   }
   return advice;
@@ -263,7 +263,7 @@ class Preparation {
           {e.name, std::string(word_of_mode(e.mode)), e.claim.text, e.points, !e.fails.empty()});
     Problems warnings;
     advise(*blueprint, warnings);
-    c.advice = advice_on(warnings);
+    c.advice = advice_on(warnings, !prepared_.plan.study.is_null());
     for (const Problem& warning : warnings.sorted())
       if (is_first && is_about_name(warning)) problems_.add(warning);
     c.is_left_to_operator = has_layer_left_to_operator(*blueprint);

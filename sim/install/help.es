@@ -1098,7 +1098,8 @@ Opciones
   -o, --output ARCHIVO    escribe un escenario, con las observaciones como
                           expectativas
   --out CARPETA           escribe report.html en esta carpeta
-  --details               imprime una fila por cada línea conocida
+  --details               imprime también cada línea conocida y todos los demás
+                          ajustes
   --json                  imprime la respuesta como JSON
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
@@ -1140,7 +1141,8 @@ Opciones
                           expectativas
   --out CARPETA           escribe report.html en esta carpeta
   --pick N                con -o: escribe la explicación N. Por defecto, 1
-  --details               imprime una fila por cada línea conocida
+  --details               imprime también cada línea conocida y todos los demás
+                          ajustes
   --json                  imprime la respuesta como JSON
   -q, --quiet             no muestra el progreso
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'

@@ -122,7 +122,7 @@ def with_wildcards(expected: list[str], output: list[str]) -> list[str]:
 
 def prepare(folder: Path, program: Path) -> None:
     """Copies the data that commands read, so that no command can change the repository by accident."""
-    for data in ("scenarios", "docs/courses", "sim/programs", "tests/data", "tests/compat"):
+    for data in ("scenarios", "docs/courses", "docs/examples/split", "sim/programs", "tests/data", "tests/compat"):
         shutil.copytree(SOURCES / data, folder / data)
     wrapper = folder / "netsplit"
     wrapper.write_text(f'#!/bin/bash\nexec -a ./netsplit {shlex.quote(str(program))} "$@"\n', encoding="utf-8")

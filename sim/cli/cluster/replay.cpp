@@ -20,8 +20,10 @@ constexpr Text kReplaySearching{"searching for faults: {} runs", "buscando fallo
 constexpr Text kReplayNotWritten{"{} was not written, because no fault fits",
                                  "no se escribió {}, porque no encaja ningún fallo"};
 constexpr Text kReplayWatch{"To watch explanation {}:\n  {}\n", "Para ver la explicación {}:\n  {}\n"};
-constexpr Text kReplaySave{"To save the run as a scenario: -o FILE\n",
-                           "Para guardar la ejecución como escenario: -o ARCHIVO\n"};
+constexpr Text kReplayMore{"More: --details, or a page with --out DIR.\n",
+                           "Más: --details, o una página con --out DIR.\n"},
+    kReplayMoreOrSave{"More: --details, a page with --out DIR, or the run as a scenario with -o FILE.\n",
+                      "Más: --details, una página con --out DIR, o el escenario con -o ARCHIVO.\n"};
 constexpr Text kReplayPick{"choose an explanation from 1 to {}", "elija una explicación de 1 a {}"};
 
 inquiry::Request replay_request(const Arguments& arguments) {
@@ -79,10 +81,10 @@ int replay_logs(const Arguments& arguments, const Terminal& terminal) {
   }
   const bool is_json = arguments.has("--json");
   std::string text = replay_text(found, arguments.has("--details"), language, terminal.colour && !is_json);
-  if (!all.empty() && !is_json)
-    text += "\n" + (output ? format(language, kReplayWatch, pick,
-                                    printable(terminal.program + " gui " + shell_file(*output)))
-                           : format(language, kReplaySave));
+  if (!is_json && output && !all.empty())
+    text += format(language, kReplayWatch, pick, printable(terminal.program + " gui " + shell_file(*output)));
+  else if (!is_json && !arguments.has("--details"))
+    text += format(language, all.empty() ? kReplayMore : kReplayMoreOrSave);
   if (output != "-" && is_json)
     print_bytes(
         to_report_json(replay_json(found, language).add("page", asked.panels({language})).add("text", text)));
@@ -144,7 +146,11 @@ Command replay_command() {
        "",
        "N",
        {"with -o: write explanation N. Default: 1", "con -o: escribe la explicación N. Por defecto, 1"}},
-      {"--details", "", "", {"print a row for every known line", "imprime una fila por cada línea conocida"}},
+      {"--details",
+       "",
+       "",
+       {"also print every known line, and all other settings",
+        "imprime también cada línea conocida y todos los demás ajustes"}},
       {"--json", "", "", {"print the answer as JSON", "imprime la respuesta como JSON"}},
       {"--quiet", "-q", "", {"show no progress", "no muestra el progreso"}}};
   command.flags.insert(command.flags.end(), own.begin(), own.end());

@@ -53,6 +53,8 @@ struct Candidate {
   bool is_variation = false;
   /// A warning that holds only while a rollout adds members. It rejects nothing. May be empty.
   UserText caveat{};
+  /// Only for a database: "Patroni", and the keys that differ from its defaults, with their values.
+  std::string manager{}, keys{};
 };
 
 /// In the order of the plan.

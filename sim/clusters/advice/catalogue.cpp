@@ -63,6 +63,7 @@ constexpr KeyInfo kFaultKeys[] = {
     {"cuts-off", {}, {}},
     {"must-survive", {}, {}},
     {"only-shown", {}, {}},
+    {"needs", {}, {}},
     {"least-members", {}, {}},
     {"draws", {}, {}},
     {"discovery", {}, {}},
@@ -147,6 +148,7 @@ CatalogueEntry read_entry(Reading& reading, const Spot& spot, const Subject& sub
   fault.kind = static_cast<FaultKind>(word("kind", kFaultKinds));
   fault.cuts_off =
       fault.kind == FaultKind::pause ? CutOff::hit : static_cast<CutOff>(word("cuts-off", kCutOffs));
+  fault.needs = static_cast<Needs>(word("needs", kNeeds));
   if (const auto must = object.find("must-survive"))
     fault.must_survive = reading.read_flag(*must).value_or(false);
   const auto in_all = object.find("per-year"), of_each = object.find("per-member-year");
@@ -207,6 +209,7 @@ Catalogue read_catalogue(const std::string& path, std::string_view system) {
     if (catalogue.entries.empty()) reading.wrong_kind(*faults, kFaultsWanted);
   }
   if (problems.has_errors()) throw BadInput(std::move(problems));
+  for (CatalogueEntry& entry : catalogue.entries) entry.fault.is_clause = path.empty();
   return catalogue;
 }
 

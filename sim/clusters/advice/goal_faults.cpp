@@ -11,9 +11,11 @@
 namespace netsplit::advice {
 namespace {
 
-constexpr Text kGoalPause{"your longest pause, {}", "su pausa más larga, {}"},
-    kGoalCut{"your longest cut, {}", "su corte más largo, {}"},
-    kRoleGoes{"all with the role {} crash", "caen todos los del rol {}"};
+constexpr Text kGoalPause{"a member pauses for {} (your longest pause)",
+                          "un miembro se detiene {} (su pausa más larga)"},
+    kGoalCut{"{{part}} is cut off for {} (your longest cut)",
+             "{{part}} queda aislada {} (su corte más largo)"},
+    kRoleGoes{"all members with the role {} crash", "caen todos los miembros con el rol {}"};
 constexpr std::size_t kMostRoles = 3;
 
 CatalogueEntry loss_of_roles(const std::vector<std::string>& roles, const Cluster& cluster) {
@@ -21,6 +23,7 @@ CatalogueEntry loss_of_roles(const std::vector<std::string>& roles, const Cluste
   entry.fault.role = fmt::to_string(fmt::join(roles, ","));
   entry.fault.name = fmt::format("crash-of-{}", fmt::join(roles, "-"));
   entry.fault.title = say(kRoleGoes, entry.fault.role);
+  entry.fault.is_clause = true;
   entry.fault.must_survive = roles == cluster.expendable;
   entry.steps.push_back({{"crash", "{hit}"}});
   for (const std::string& role : roles)
@@ -50,7 +53,8 @@ std::vector<CatalogueEntry> goal_faults(const Cluster& cluster) {
                    .title = say(is_pause ? kGoalPause : kGoalCut, duration_text(time)),
                    .kind = is_pause ? FaultKind::pause : FaultKind::network,
                    .cuts_off = CutOff::hit,
-                   .demand = demand};
+                   .demand = demand,
+                   .is_clause = true};
     entry.hits = is_pause ? Hits::member : Hits::part;
     entry.steps.push_back(is_pause ? Json{{"pause", "{hit}"}} : Json{{"split", "{hit} | {rest}"}});
     entry.steps.back().add("for", config::time_value(time));

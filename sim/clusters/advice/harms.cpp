@@ -15,16 +15,64 @@ constexpr std::size_t kMostNamedFaults = 3;
 
 constexpr Text kMoreFaults{"{0} more {0:fault|faults}", "{0} {0:fallo|fallos} más"},
     kBothKinds{"{}, and {}", "{}, y {}"};
-constexpr Text kLongestOutageIs{"The longest outage is {}: {}.", "La parada más larga es de {}: {}."},
+constexpr Text kIfFault{"if {}", "si {}"}, kInNamedFault{"in the fault “{}”", "con el fallo «{}»"},
+    kIfKubernetes{"if you use Kubernetes and {}", "si usa Kubernetes y {}"},
+    kIfPauseOf{"if a member pauses for {}", "si un miembro se detiene {}"},
+    kIfPauseOver{"if a member pauses for more than {}", "si un miembro se detiene más de {}"};
+constexpr Text kLongestIsNoFailover{"The longest outage is not a failover: it lasts {} {}.",
+                                    "La parada más larga no es un relevo: dura {} {}."},
     kOutageUntilRepair{"The outage lasts until a repair in {0} {0:fault|faults} ({1}).",
                        "La parada dura hasta una reparación en {0} {0:fallo|fallos} ({1})."},
-    kLongestOtherwise{" In the other runs, the longest is {}: {}.",
-                      " En las demás ejecuciones, la más larga es de {}: {}."};
-constexpr Text kHasMargin{"These limits have a margin.", "Estos límites llevan un margen."};
+    kLongestThatEnds{"The longest outage that ends by itself lasts {} {}.",
+                     "La parada más larga que termina por sí sola dura {} {}."};
+constexpr Text kHasMargin{"The limits of pauses and cuts have a margin.",
+                          "Los límites de las pausas y de los cortes llevan un margen."};
+constexpr Text kInRolloutOnly{"During a rollout", "Durante un despliegue"};
 constexpr Text kAlsoLoses{"{}, and {} of lost writes", "{}, y {} de escrituras perdidas"},
     kOnlyShown{"Not counted in the verdict: {}", "No cuenta en el veredicto: {}"};
 
+bool awaits_repair(const Assessment& row) { return std::ranges::any_of(row.cells, &Cell::awaits_repair); }
+
 }  // namespace
+
+std::string Wording::condition(std::size_t fault) const {
+  const Fault& own = advice_.study.faults[fault];
+  const bool assumes_pods = own.needs == Needs::kubernetes && advice_.study.restarts.is_workload_assumed;
+  return format(language_,
+                !own.is_clause ? kInNamedFault
+                : assumes_pods ? kIfKubernetes
+                               : kIfFault,
+                title(fault));
+}
+
+std::string Wording::consequence(const Cell& cell) const {
+  Outcome worst = cell.worst.value();
+  const bool is_certain = cell.like_worst == cell.runs && worst.has_two_writers == cell.has_two_writers;
+  worst.has_two_writers = cell.has_two_writers;
+  return subject_of(advice_.study.system).consequence(worst, is_certain).in(language_);
+}
+
+std::pair<std::string, std::string> Wording::risk_parts(std::size_t row, std::size_t fault) const {
+  const Assessment& own = advice_.rows[row];
+  const Cell& cell = own.cells[fault];
+  if (advice_.study.faults[fault].kind != FaultKind::pause || !cell.has_split_brain() || !own.pause_doubling)
+    return {condition(fault), consequence(cell)};
+  return {format(language_, kIfPauseOver, safe_limit(own)),
+          subject_of(advice_.study.system).consequence(*cell.worst, false).in(language_)};
+}
+
+std::string Wording::risk(std::size_t row, std::size_t fault) const {
+  const auto [when, what] = risk_parts(row, fault);
+  return when + ", " + what;
+}
+
+std::string Wording::shown_by(const Evidence& evidence) const {
+  const bool is_pause =
+      advice_.study.faults[evidence.fault].kind == FaultKind::pause && evidence.outcome.lasted;
+  return (is_pause ? format(language_, kIfPauseOf, at_most(evidence.outcome.lasted))
+                   : condition(evidence.fault)) +
+         ", " + subject_of(advice_.study.system).consequence(evidence.outcome, false).in(language_);
+}
 
 std::string Wording::some_of(std::vector<std::string> titles) const {
   if (titles.size() > kMostNamedFaults) {
@@ -44,6 +92,7 @@ std::string Wording::split_brains(std::size_t row, const std::vector<std::size_t
   for (const UserText& cuts : advice_.hunted)
     if (row == 0) add(SplitKind::lasting, cuts.in(language_));
   for (const Risk& risk : risks_of(advice_, row)) {
+    if (!concerns(advice_.study.faults[risk.fault], own, advice_.study)) continue;
     const Cell& cell = own.cells[risk.fault];
     const bool is_named = std::ranges::count(named, risk.fault) > 0;
     const bool has_limit = advice_.study.faults[risk.fault].kind == FaultKind::pause && own.pause_doubling;
@@ -67,49 +116,75 @@ std::string Wording::split_brains(std::size_t row, const std::vector<std::size_t
   return text;
 }
 
-std::string Wording::added_splits(std::size_t from, std::size_t to) const {
-  constexpr Text kAddsSplit{"The change adds a risk: {}.", "El cambio añade un riesgo: {}."};
-  const Assessment &before = advice_.rows[from], &after = advice_.rows[to];
-  std::vector<std::string> added;
-  for (const std::size_t f : worse_faults(before, after, advice_.study))
-    if (after.cells[f].has_split_brain() && !before.cells[f].has_split_brain())
-      added.push_back(fmt::format("{} ({})", ending(*after.cells[f].worst), title(f)));
-  return added.empty() ? "" : format(language_, kAddsSplit, some_of(added));
-}
-
-std::string Wording::outages(std::size_t row) const {
+std::pair<Limit, Limit> Wording::limits(std::size_t row) const {
   const Assessment& own = advice_.rows[row];
-  std::vector<std::string> endless;
-  for (std::size_t f = 0; f < own.cells.size(); ++f)
-    if (own.cells[f].awaits_repair) endless.push_back(title(f));
-  std::string text =
-      endless.empty() ? "" : format(language_, kOutageUntilRepair, endless.size(), some_of(endless));
-  if (const auto& longest = own.longest_outage)
-    text += format(language_, endless.empty() ? kLongestOutageIs : kLongestOtherwise,
-                   at_most(longest->outcome.outage), title(longest->fault));
-  return text;
-}
-
-std::string Wording::limits(std::size_t row) const {
-  const Assessment& own = advice_.rows[row];
-  const Terms& terms = terms_of(advice_.study);
-  if (!rules_of(advice_.study).has_one_timeout && own.single_point) return "";
   const auto measured = [](const std::optional<Limit>& limit) {
     return limit && limit->failure ? *limit : Limit{};
   };
-  const Limit cut = measured(own.limits.cut);
   Limit pause = measured(own.limits.pause);
   // Without a search, only the catalogue's pauses are known.
-  if (!pause.failure) pause.stated = with_margin(own.pause_survived.value_or(0));
-  if (pause.stated == 0 && cut.stated == 0) return "";
-  std::string text = format(language_,
-                            cut.stated == 0    ? terms.keeps_in_pause
-                            : pause.stated > 0 ? terms.keeps_in_both
-                                               : terms.keeps_in_cut,
-                            at_least(pause.stated), at_least(cut.stated));
+  if (!pause.failure && !own.single_point) pause.stated = with_margin(own.pause_survived.value_or(0));
+  return {pause, measured(own.limits.cut)};
+}
+
+std::string Wording::lost_writes(std::size_t row) const {
+  const Assessment& own = advice_.rows[row];
+  const Terms& terms = terms_of(advice_.study);
+  return format(language_, own.lost ? terms.loses : terms.loses_none, at_most(own.lost));
+}
+
+std::string Wording::main_times(std::size_t row, std::optional<std::size_t> before) const {
+  const Assessment& own = advice_.rows[row];
+  if (own.candidate.availability == Availability::needs_operator) return "";
+  const Terms& terms = terms_of(advice_.study);
+  std::vector<std::string> clauses{failover_clause(row, before)};
+  // Without earlier settings, a write is compared with the fastest one.
+  const Assessment& faster = before
+                                 ? advice_.rows[*before]
+                                 : *std::ranges::min_element(advice_.rows, {}, [](const Assessment& other) {
+                                     return std::pair(!other.latency, other.latency);
+                                   });
+  if (own.writes_slower_than(faster)) clauses.push_back(write_clause(own, faster));
+  std::vector<std::string> sentences{as_sentences(clauses)};
+  if (const auto& longest = own.longest_outage;
+      longest && !rules_of(advice_.study).has_endless_faults &&
+      longest->outcome.outage > own.failover.value_or(0) + kLeastDelay)
+    sentences.push_back(format(language_, awaits_repair(own) ? kLongestThatEnds : kLongestIsNoFailover,
+                               at_most(longest->outcome.outage), condition(longest->fault)));
+  if (const auto [pause, cut] = limits(row); pause.stated > 0 || cut.stated > 0)
+    sentences.push_back(format(language_,
+                               cut.stated == 0    ? terms.keeps_in_pause
+                               : pause.stated > 0 ? terms.keeps_in_both
+                                                  : terms.keeps_in_cut,
+                               at_least(pause.stated), at_least(cut.stated)));
+  if (!own.candidate.caveat.empty())
+    sentences.push_back(
+        fmt::format("{}, {}.", advice_.study.names.noted(say(kInRolloutOnly), Field::surge).in(language_),
+                    own.candidate.caveat.in(language_)));
+  return as_paragraph(sentences);
+}
+
+std::string Wording::further_times(std::size_t row) const {
+  const Assessment& own = advice_.rows[row];
+  if (own.candidate.availability == Availability::needs_operator) return "";
+  std::vector<std::string> endless, sentences;
+  const auto [pause, cut] = limits(row);
   if (const double outage = std::max(pause.outage, cut.outage); outage > 0)
-    text += " " + format(language_, terms.interrupts, at_most(outage));
-  return text + " " + format(language_, kHasMargin);
+    sentences.push_back(format(language_, terms_of(advice_.study).interrupts, at_most(outage)));
+  if (pause.stated > 0 || cut.stated > 0) sentences.push_back(format(language_, kHasMargin));
+  for (std::size_t f = 0; f < own.cells.size(); ++f)
+    if (own.cells[f].awaits_repair && concerns(advice_.study.faults[f], own, advice_.study))
+      endless.push_back(title(f));
+  if (!endless.empty())
+    sentences.push_back(format(language_, kOutageUntilRepair, endless.size(), some_of(endless)));
+  if (const auto& longest = own.longest_outage; longest && rules_of(advice_.study).has_endless_faults)
+    sentences.push_back(
+        format(language_, kLongestThatEnds, at_most(longest->outcome.outage), condition(longest->fault)));
+  return as_paragraph(sentences);
+}
+
+std::string Wording::times(std::size_t row) const {
+  return as_paragraph({lost_writes(row), main_times(row), further_times(row)});
 }
 
 std::vector<std::pair<std::string, std::vector<std::string>>> Wording::shown_faults() const {

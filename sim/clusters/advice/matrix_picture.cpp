@@ -49,7 +49,7 @@ constexpr std::string_view kAccent = "#0b6fb3";
 // Lengths in pixels. A letter's width is a share of its size, with room for wide fonts.
 constexpr double kEdge = 28, kKindWidth = 84, kRateWidth = 64, kCellWidth = 144, kCellHeight = 23,
                  kRowPitch = 26, kColumnPitch = 154, kSectionGap = 12, kLetter = 0.56;
-constexpr std::size_t kLongestTitle = 48, kCellLetters = 21;
+constexpr std::size_t kLongestTitle = 58, kCellLetters = 21;
 
 class MatrixDrawing {
  public:

@@ -8,7 +8,7 @@
 
 namespace netsplit::advice {
 
-/// The answer, in at most 30 lines and the steps. `program` begins the commands.
+/// The short answer. `program` begins the commands.
 std::string advice_text(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
                         Language language);
 

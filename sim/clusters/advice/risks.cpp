@@ -64,10 +64,26 @@ bool counts_as_unsafe(const Advice& advice, std::size_t row, std::size_t fault) 
          (is_required || !is_usual(advice, row, fault) || !advice.rows[*advice.usual].cells[fault].is_unsafe);
 }
 
+bool concerns(const Fault& fault, const Assessment& row, const Study& study) {
+  return fault.needs != Needs::lease || study.has_lease ||
+         row.candidate.availability == Availability::needs_lease;
+}
+
+bool is_common(const Advice& advice, std::size_t fault) {
+  const Fault& own = advice.study.faults[fault];
+  const Rules& rules = rules_of(advice.study);
+  const bool is_asked_for = own.must_survive || own.demand || !own.role.empty() || !own.is_clause;
+  return rules.excuses_defaults && rules.has_resolver && !is_asked_for &&
+         !advice.rows[advice.focus].cells[fault].has_split_brain() &&
+         (!advice.usual || is_usual(advice, advice.focus, fault));
+}
+
 std::vector<std::size_t> worse_faults(const Assessment& from, const Assessment& to, const Study& study) {
   std::vector<std::size_t> faults;
   for (std::size_t f = 0; f < study.faults.size(); ++f)
-    if (!study.faults[f].is_aside && ends_worse(to.cells[f], from.cells[f])) faults.push_back(f);
+    if (!study.faults[f].is_aside && concerns(study.faults[f], to, study) &&
+        ends_worse(to.cells[f], from.cells[f]))
+      faults.push_back(f);
   std::ranges::stable_sort(faults, std::greater{}, [&](std::size_t f) {
     return std::tuple(to.cells[f].ending(), study.faults[f].must_survive,
                       to.cells[f].ending() != from.cells[f].ending());

@@ -32,6 +32,13 @@ bool is_usual(const Advice& advice, std::size_t row, std::size_t fault);
 /// except for a pause that the user has named.
 bool counts_as_unsafe(const Advice& advice, std::size_t row, std::size_t fault);
 
+/// Whether a sentence may name the fault. One that needs a lease service is left out for a row without a
+/// lease.
+bool concerns(const Fault& fault, const Assessment& row, const Study& study);
+/// Whether nearly every cluster of the system has this risk of the focus, so that it says nothing about the
+/// settings.
+bool is_common(const Advice& advice, std::size_t fault);
+
 /// The faults that end worse with `to` than with `from`, the worst first. Their rank is higher, or a harm is
 /// more frequent by 15 points in at least 20 runs.
 std::vector<std::size_t> worse_faults(const Assessment& from, const Assessment& to, const Study& study);

@@ -79,6 +79,8 @@ Fault stored_fault(const StoredObject& f) {
   if (!f.word("demand").empty()) fault.demand = f.one_of<Demand>("demand", kDemandFlags);
   fault.longest = f.time("longest-ms");
   fault.role = f.word("role");
+  if (f.has("needs")) fault.needs = f.one_of<Needs>("needs", kNeeds);
+  fault.is_clause = f.has("clause") && f.flag("clause");
   return fault;
 }
 
@@ -112,7 +114,9 @@ Json to_json(const Study& study) {
                  {"aside", f.is_aside},
                  {"demand", f.demand ? kDemandFlags[static_cast<std::size_t>(*f.demand)] : ""},
                  {"longest-ms", ms(f.longest)},
-                 {"role", f.role}});
+                 {"role", f.role},
+                 {"needs", kNeeds[static_cast<std::size_t>(f.needs)]},
+                 {"clause", f.is_clause}});
   for (const Trial& t : study.trials)
     trials.push({{"fault", t.fault},
                  {"step", t.step},

@@ -45,6 +45,10 @@ struct Restarts {
   bool is_workload_assumed = true;
 };
 
+/// A fault matters only to a user who has this.
+enum class Needs : std::uint8_t { nothing, lease, kubernetes };
+inline constexpr std::string_view kNeeds[] = {"nothing", "lease", "kubernetes"};
+
 struct Fault {
   std::string name;
   UserText title;
@@ -67,6 +71,9 @@ struct Fault {
   Duration longest{0};
   /// It crashes all members with this role. May be empty.
   std::string role{};
+  Needs needs = Needs::nothing;
+  /// The title can follow "if". That holds for the shipped faults. A sentence quotes any other title.
+  bool is_clause = false;
 };
 
 /// One scenario: a fault at one place, with a part of its range of durations.

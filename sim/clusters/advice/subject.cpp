@@ -15,6 +15,8 @@ std::vector<std::string> Subject::sets_for(const Settings& settings, const Fault
   return parameters(settings).sets("");
 }
 
+Text Subject::arbiters(std::string_view) const { return {}; }
+
 std::string Subject::needs(const Advice&, Language) const { return ""; }
 
 config::Parameters Subject::parameters(const Settings& settings) const { return {.values = settings}; }

@@ -60,19 +60,17 @@ struct Terms {
   Text interrupts;
   /// By SplitKind.
   std::span<const Text> split_kinds;
-  /// By Demand.
+  /// Clauses, by Demand.
   std::span<const Text> missed;
-  /// The gaps are the RepairTimes.
+  /// A sentence without its full stop. The gaps are the RepairTimes.
   Text repairs;
   Text failover, minutes_a_year, untested;
-  /// Objections, by Availability.
+  /// Clauses that object to a row, by Availability.
   std::span<const Text> unavailable;
   /// The verdict on settings that leave every decision to an operator.
   Text needs_operator{};
   Text settings_file;
   std::string_view timeout, settings_key;
-  /// Introduces the split brains that a safe verdict tolerates.
-  Text exceptions;
   /// The texts from here on may be empty. A row's largest loss, and the sentence for a row without one.
   Text loses{}, loses_none{};
   /// Follows a verdict on settings that never fail over.
@@ -143,6 +141,10 @@ class Subject {
 
   /// "all stop", "3 of 9 left".
   virtual UserText ending(const Outcome& outcome, const Study& study) const = 0;
+  /// The same as a clause: "the whole cluster stops". If it is not certain: "the whole cluster can stop".
+  virtual UserText consequence(const Outcome& outcome, bool is_certain) const = 0;
+  /// The plural for the processes that vote on a failover. Empty if the members do that.
+  virtual Text arbiters(std::string_view system) const;
   /// Says what the cluster lacks, if no setting passes.
   virtual std::string needs(const Advice& advice, Language language) const;
   virtual std::vector<UserText> untested(const Advice& advice) const = 0;

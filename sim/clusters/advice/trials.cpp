@@ -170,6 +170,7 @@ Fault fault_in(const CatalogueEntry& entry, const Cluster& cluster) {
   const auto title = [&](Language language) {
     std::string text = entry.fault.title.in(language);
     text = with_value(text, "{part}", (cluster.zones.size() > 1 ? kAZone : kAMinority).in(language));
+    text = with_value(text, "{arbiters}", subject_of(cluster.system).arbiters(cluster.system).in(language));
     text = with_value(text, kLongestPausePlaceholder, duration_text(cluster.longest_pause, language));
     return with_value(text, kSafePausePlaceholder,
                       duration_text(safe_pause(cluster.longest_pause), language));
@@ -210,6 +211,7 @@ PlacedFault place_fault(const clusters::UsualSplit& split, const Cluster& cluste
     if (entry.fault.name == similar) fault = fault_in(entry, cluster);
   fault.name = split.name;
   fault.title = {split.name, split.spanish};
+  fault.is_clause = false;
   const bool hits_oldest = split.name.starts_with("oldest-") || split.name == "long-pause";
   if (hits_oldest || split.name == "lowest-alone") fault.per_year /= static_cast<double>(cluster.size());
   // These partitions have clients on each side.

@@ -15,6 +15,7 @@ namespace {
 constexpr Text kUseSetting{"Use {}.", "Use {}."};
 constexpr Text kUseHere{"Use {} for these faults.", "Use {} para estos fallos."};
 constexpr Text kStrategyWith{"{0} with {1}", "{0} con {1}"};
+constexpr Text kWithDefaults{"{} with its defaults", "{} con sus valores por defecto"};
 constexpr Text kNoWinner{"No recommendation: {}.", "No hay recomendación: {}."};
 constexpr Text kLacksRuns{"some faults have no finished run yet",
                           "algunos fallos aún no tienen ninguna ejecución terminada"};
@@ -22,61 +23,61 @@ constexpr Text kLacksCrash{"no crash was run", "no se probó ninguna caída"};
 constexpr Text kLacksPartition{"no partition was run", "no se probó ninguna partición"};
 constexpr Text kNoneAvailable{"your cluster has none of these strategies",
                               "su clúster no dispone de ninguna de estas estrategias"};
-constexpr Text kNoneSafe{"each setting is unsafe or has a warning",
-                         "todos los ajustes son inseguros o tienen un aviso"};
-constexpr Text kNoneSurvives{"one failure can stop the whole cluster",
-                             "un solo fallo puede detener todo el clúster"};
+constexpr Text kNoneSafe{"no tested setting is safe", "ningún ajuste probado es seguro"};
+constexpr Text kNoneSurvives{"with each tested setting, one fault can stop the service",
+                             "con todos los ajustes probados, un solo fallo puede detener el servicio"};
 
-constexpr Text kSurvivesZone{"The cluster survives the loss of any one member or zone. ",
-                             "El clúster sobrevive a la pérdida de cualquier miembro o zona. "};
-constexpr Text kSurvivesMember{"The cluster survives the loss of any one member. ",
-                               "El clúster sobrevive a la pérdida de cualquier miembro. "};
-constexpr Text kPausesBelow{"Pauses must stay below {}. ", "Las pausas deben durar menos de {}. "};
-constexpr Text kStillSplits{"It can still give {}. ", "Aun así, puede producir {}. "};
+constexpr Text kSurvivesZone{"The cluster then survives the loss of any one member or zone.",
+                             "Así el clúster sobrevive a la pérdida de cualquier miembro o zona."};
+constexpr Text kSurvivesMember{"The cluster then survives the loss of any one member.",
+                               "Así el clúster sobrevive a la pérdida de cualquier miembro."};
+constexpr Text kPausesBelow{"Pauses must stay below {}.", "Las pausas deben durar menos de {}."};
+constexpr Text kStillSplits{"It can still give {}.", "Aun así, puede producir {}."};
 constexpr Text kNameRole{
-    " If all members with the role {0} can go at once, use another setting: add --expendable {0}.",
-    " Si todos los miembros con el rol {0} pueden irse a la vez, hace falta otro ajuste: añada --expendable {0}."};
-constexpr Text kHelpsAtPrice{" Remedy: {}. Price: {}.", " Remedio: {}. Precio: {}."};
+    "If all members with the role {0} can go at once, use another setting: add --expendable {0}.",
+    "Si todos los miembros con el rol {0} pueden irse a la vez, hace falta otro ajuste: añada --expendable {0}."};
+constexpr Text kHelpsAtPrice{" The remedy is {}. {}", " El remedio es {}. {}"};
 constexpr Text kNoneMeetsGoal{"no tested setting meets your goal",
                               "ningún ajuste probado cumple su objetivo"};
 constexpr Text kOnlySome{
-    "Only a part of the catalogue was run, and the other faults may defeat this setting. ",
-    "Solo se ha probado una parte del catálogo, y los demás fallos podrían descartar este ajuste. "};
-constexpr Text kItsWarning{"It has a warning: {}. ", "Tiene un aviso: {}. "};
-constexpr Text kClosest{"The setting that comes closest is {0} ({1}). ",
-                        "El ajuste que más se acerca es {0} ({1}). "};
+    "Only a part of the catalogue was run, and the other faults may defeat this setting.",
+    "Solo se ha probado una parte del catálogo, y los demás fallos podrían descartar este ajuste."};
+constexpr Text kItsWarning{"It has a warning: {}.", "Tiene un aviso: {}."};
+constexpr Text kClosest{"The best tested setting is {0}. With it, {1}.",
+                        "El mejor ajuste probado es {0}. Con él, {1}."};
+constexpr Text kNoChangeHelps{"No tested change prevents that.", "Ningún cambio probado lo evita."},
+    kWarnsOf{"there is a warning: {}", "hay un aviso: {}"};
 constexpr Text kBestHere{
     "{} did best in these faults. For advice, run the whole catalogue.",
     "{} dio el mejor resultado en estos fallos. Para obtener un consejo, pruebe todo el catálogo."};
 constexpr Text kRunsSoFar{"The figures cover only the finished runs.",
                           "Las cifras solo abarcan las ejecuciones terminadas."};
 
-constexpr Text kWhyCost{"more outage", "más tiempo sin servicio"};
-constexpr Text kWhyNotFaster{"failover in {} (--failover), but no clear gain a year",
-                             "relevo en {} (--failover), sin ventaja clara al año"};
-constexpr Text kWhyTie{"no clear gain", "sin ventaja clara"};
-constexpr Text kAPauseOf{"a pause of {}", "pausa de {}"};
+constexpr Text kWhyCost{"it gives more outage in a year", "deja más tiempo sin servicio al año"};
+constexpr Text kWhyNotFaster{
+    "a failover takes only {}, but that saves no clear share of the outage in a year",
+    "un relevo tarda solo {}, pero eso no reduce con claridad el tiempo sin servicio al año"};
+constexpr Text kWhyTie{"it is not clearly better", "no es claramente mejor"};
 
 constexpr Text kFirmness{
     "If each rate may be ten times higher or lower, this setting wins in {0} of the cases{1}.",
     "Si cada frecuencia puede ser diez veces mayor o menor, este ajuste gana en el {0} de los casos{1}."};
 constexpr Text kAlsoWins{", {0} in {1}", ", {0} en el {1}"};
-constexpr Text kAssumedRates{"{0} {0:rate|rates}, such as {1} a year for “{2}” (--rates).",
-                             "{0} {0:frecuencia|frecuencias}, como {1} al año para «{2}» (--rates)."};
+constexpr Text kAssumedRates{"{0} {0:rate|rates}, such as {1} a year for “{2}”",
+                             "{0} {0:frecuencia|frecuencias}, como {1} al año para «{2}»"};
 constexpr Text kOwnRates{"{0} {0:rate is|rates are} yours.",
                          "{0} {0:frecuencia es suya|frecuencias son suyas}."};
 constexpr Text kMeasuredTimes{
-    "A process starts in 10 s. Each full stop counts as {0}, as measured with a dead host. A partition lasts {1} (--rates).",
-    "Un proceso arranca en 10 s. Cada parada total cuenta como {0}, lo medido cuando falta una máquina. Una partición dura {1} (--rates)."};
-constexpr Text kAssumedPause{
-    "Pauses last up to {1}, and one of {0} must not cause a split brain (--longest-pause).",
-    "Las pausas duran hasta {1}, y una de {0} no debe causar un cerebro dividido (--longest-pause)."};
-constexpr Text kAssumedDefaults{"Settings that you did not give have their defaults (--set).",
-                                "Los ajustes que no ha indicado tienen su valor por defecto (--set)."};
+    "A process starts in 10 s. Each full stop counts as {0}, as measured with a dead host. A partition lasts {1}",
+    "Un proceso arranca en 10 s. Cada parada total cuenta como {0}, lo medido cuando falta una máquina. Una partición dura {1}"};
+constexpr Text kAssumedPause{"Pauses last up to {1}, and one of {0} must not cause a split brain",
+                             "Las pausas duran hasta {1}, y una de {0} no debe causar un cerebro dividido"};
+constexpr Text kAssumedDefaults{"Settings that you did not give have their defaults",
+                                "Los ajustes que no ha indicado tienen su valor por defecto"};
 constexpr Text kAssumedConditions{"Each value of a varied condition is equally likely.",
                                   "Todos los valores de una condición variada son igual de probables."};
 constexpr Text kUntestedFaults{"These faults of the catalogue: {}.", "Estos fallos del catálogo: {}."};
-constexpr Text kUntestedTimes{"Other timeouts: --over {}=10s,20s,45s", "Otros plazos: --over {}=10s,20s,45s"};
+constexpr Text kUntestedTimes{"Other values of {}", "Otros valores de {}"};
 constexpr Text kEffort{"{0} {0:fault|faults}, {1} runs.", "{0} {0:fallo|fallos}, {1} ejecuciones."};
 constexpr Text kPartEffort{"{0} {0:fault|faults}, only {1} of {2} runs.",
                            "{0} {0:fallo|fallos}, solo {1} de {2} ejecuciones."};
@@ -97,6 +98,25 @@ std::string timeouts_text(const Candidate& candidate, const Candidate& other = {
 
 }  // namespace
 
+std::string as_sentences(const std::vector<std::string>& clauses) {
+  std::vector<std::string> sentences;
+  for (std::string clause : clauses) {
+    if (clause.empty()) continue;
+    if (clause.front() >= 'a' && clause.front() <= 'z')
+      clause.front() = static_cast<char>(clause.front() - 'a' + 'A');
+    sentences.push_back(clause + ".");
+  }
+  return as_paragraph(sentences);
+}
+
+std::string as_paragraph(const std::vector<std::string>& sentences) {
+  std::string text;
+  for (const std::string& sentence : sentences)
+    if (const std::size_t first = sentence.find_first_not_of(' '); first != std::string::npos)
+      text += (text.empty() ? "" : " ") + sentence.substr(first, sentence.find_last_not_of(' ') + 1 - first);
+  return text;
+}
+
 std::string Wording::amount(double value) const {
   std::string text = fmt::format("{:.1f}", value);
   if (language_ == Language::spanish) std::ranges::replace(text, '.', ',');
@@ -112,6 +132,9 @@ std::string Wording::at_least(std::optional<double> seconds) {
 }
 
 std::string Wording::setting(const Candidate& candidate) const {
+  if (!candidate.manager.empty())
+    return format(language_, candidate.keys.empty() ? kWithDefaults : kStrategyWith, candidate.manager,
+                  candidate.keys);
   if (candidate.timeouts.empty()) return candidate.strategy;
   return format(language_, kStrategyWith, candidate.strategy, timeouts_text(candidate));
 }
@@ -132,23 +155,29 @@ std::string Wording::headline() const {
   return format(language_, advice_.study.is_partial ? kUseHere : kUseSetting, setting(focus_.candidate));
 }
 
-std::string Wording::achievements() const {
+std::string Wording::promise() const {
   const Study& study = advice_.study;
   const auto survives = [&](std::string_view name) {
     return std::ranges::any_of(study.faults,
                                [&](const Fault& fault) { return fault.name == name && fault.must_survive; });
   };
-  std::string text(study.is_partial ? kOnlySome.in(language_) : "");
-  if (survives("crash")) text += (survives("zone-crash") ? kSurvivesZone : kSurvivesMember).in(language_);
-  if (focus_.pause_doubling)
-    text += format(language_, kPausesBelow, at_least(with_margin(*focus_.pause_doubling)));
-  if (const std::string splits = split_brains(advice_.focus); !splits.empty())
-    text += format(language_, kStillSplits, splits);
-  text += times(advice_.focus);
+  std::vector<std::string> sentences;
+  if (survives("crash"))
+    sentences.push_back(format(language_, survives("zone-crash") ? kSurvivesZone : kSurvivesMember));
+  sentences.push_back(lost_writes(advice_.focus));
+  if (study.is_partial) sentences.push_back(format(language_, kOnlySome));
   for (const Risk& risk : risks_of(advice_))
     if (const std::string& role = study.faults[risk.fault].role; !role.empty() && risk.remedy)
-      text += format(language_, kNameRole, role);
-  return text;
+      sentences.push_back(format(language_, kNameRole, role));
+  return as_paragraph(sentences);
+}
+
+std::string Wording::achievements() const {
+  const std::string splits = split_brains(advice_.focus);
+  return as_paragraph({promise(),
+                       focus_.pause_doubling ? format(language_, kPausesBelow, safe_limit(focus_)) : "",
+                       splits.empty() ? "" : format(language_, kStillSplits, splits),
+                       main_times(advice_.focus), further_times(advice_.focus)});
 }
 
 std::string Wording::needs() const { return subject_of(advice_.study.system).needs(advice_, language_); }
@@ -159,39 +188,50 @@ std::string Wording::explanation() const {
   if (advice_.finding == Finding::untested) return format(language_, kBestHere, setting(focus_.candidate));
   if (advice_.finding == Finding::unavailable) return needs();
   if (advice_.finding == Finding::conflict) return conflict();
-  const bool hides_warning = (focus_.unsafe || focus_.single_point) && !focus_.candidate.warning.empty();
-  return format(language_, kClosest, setting(focus_.candidate), objection(advice_.focus)) +
-         (hides_warning ? format(language_, kItsWarning, focus_.candidate.warning) : "") + needs();
+  return as_paragraph({closest(), needs()});
 }
 
-std::string Wording::shown_by(const Evidence& evidence) const {
-  const bool is_pause =
-      advice_.study.faults[evidence.fault].kind == FaultKind::pause && evidence.outcome.lasted;
-  return ending(evidence.outcome) + ": " +
-         (is_pause ? format(language_, kAPauseOf, at_most(evidence.outcome.lasted)) : title(evidence.fault));
+std::string Wording::closest() const {
+  // The verdict of a review has already said what is wrong with these settings.
+  if (advice_.usual && advice_.focus == 0) return format(language_, kNoChangeHelps);
+  const UserText& warning = focus_.candidate.warning;
+  const auto& evidence = focus_.unsafe ? focus_.unsafe : focus_.single_point;
+  const std::string best = setting(focus_.candidate);
+  if (!evidence) return format(language_, kClosest, best, format(language_, kWarnsOf, warning));
+  const auto [when, what] = risk_parts(advice_.focus, evidence->fault);
+  return as_paragraph({format(language_, kClosest, best, what + " " + when),
+                       warning.empty() ? "" : format(language_, kItsWarning, warning)});
 }
 
-std::string Wording::objection(std::size_t row) const {
+std::string Wording::unavailable(const Candidate& candidate) const {
+  const UserText clause =
+      say(terms_of(advice_).unavailable[static_cast<std::size_t>(candidate.availability)]);
+  return (candidate.availability == Availability::needs_lease
+              ? advice_.study.names.noted(clause, Field::lease)
+              : clause)
+      .in(language_);
+}
+
+std::vector<std::string> Wording::objections(std::size_t row) const {
   const Assessment& own = advice_.rows[row];
   const auto& evidence = own.unsafe ? own.unsafe : own.single_point;
-  const std::string flaw = evidence ? shown_by(*evidence) : own.candidate.warning.in(language_);
-  const auto with_flaw = [&](const Text& text) {
-    return format(language_, text) + (flaw.empty() ? "" : "; " + flaw);
-  };
-  const Text& lacks = terms_of(advice_).unavailable[static_cast<std::size_t>(own.candidate.availability)];
-  if (own.candidate.availability == Availability::needs_operator) return format(language_, lacks);
-  if (!own.is_available()) return with_flaw(lacks);
-  if (!flaw.empty() || row == advice_.focus || advice_.finding == Finding::incomplete) return printable(flaw);
-  if (!own.missed.empty()) return missed(row);
+  std::string flaw = evidence ? shown_by(*evidence) : "";
+  if (!evidence && !own.candidate.warning.empty())
+    flaw = printable(format(language_, kWarnsOf, own.candidate.warning));
+  if (own.candidate.availability == Availability::needs_operator) return {unavailable(own.candidate)};
+  if (!own.is_available()) return {unavailable(own.candidate), flaw};
+  if (!flaw.empty() || row == advice_.focus || advice_.finding == Finding::incomplete) return {flaw};
+  if (!own.missed.empty()) return {missed(row)};
   const std::vector<std::size_t> worse = worse_faults(focus_, own, advice_.study);
   for (const std::size_t f : worse)
-    if (own.restart_splits > focus_.restart_splits && own.cells[f].worst->is_in_pods)
-      return shown_by({f, *own.cells[f].worst});
+    if (own.restart_splits > focus_.restart_splits && own.cells[f].worst->is_in_pods) return {risk(row, f)};
   if (rules_of(advice_.study).has_one_timeout && own.failover && focus_.failover > 1.2 * *own.failover)
-    return format(language_, kWhyNotFaster, at_most(own.failover));
-  if (own.minutes_a_year <= 1.1 * focus_.minutes_a_year) return format(language_, kWhyTie);
-  return worse.empty() ? format(language_, kWhyCost) : price(advice_.focus, row);
+    return {format(language_, kWhyNotFaster, at_most(own.failover))};
+  if (own.minutes_a_year <= 1.1 * focus_.minutes_a_year) return {format(language_, kWhyTie)};
+  return worse.empty() ? std::vector{format(language_, kWhyCost)} : price_clauses(advice_.focus, row);
 }
+
+std::string Wording::objection(std::size_t row) const { return as_sentences(objections(row)); }
 
 std::string Wording::difference(std::size_t row) const {
   const Candidate& own = advice_.rows[row].candidate;
@@ -235,7 +275,7 @@ std::vector<std::string> Wording::discovery_advice() const {
   std::vector<std::string> lines;
   for (const Risk& risk : risks_of(advice_, row)) {
     if (faults[risk.fault].kind != FaultKind::restart) continue;
-    lines.push_back(shown_by({risk.fault, *advice_.rows[row].cells[risk.fault].worst}) + ".");
+    lines.push_back(as_sentences({this->risk(row, risk.fault)}));
     if (risk.remedy)
       lines.back() += format(
           language_, kHelpsAtPrice,
@@ -246,28 +286,33 @@ std::vector<std::string> Wording::discovery_advice() const {
   for (std::size_t f = 0; f < faults.size(); ++f)
     if (faults[f].is_aside && faults[f].kind == FaultKind::restart &&
         focus_.cells[f].ending() >= Ending::stopped)
-      lines.push_back(shown_by({f, *focus_.cells[f].worst}) + ".");
+      lines.push_back(as_sentences({risk(advice_.focus, f)}));
   return lines;
 }
 
 std::vector<std::string> Wording::assumed() const {
   const Study& study = advice_.study;
   std::vector<std::string> lines;
+  const auto add = [&](const UserText& clause, Field field) {
+    lines.push_back(study.names.sentence(clause, field).in(language_));
+  };
   const auto own = std::ranges::count_if(study.faults, &Fault::has_own_rate);
   if (const auto first = std::ranges::find_if_not(study.faults, &Fault::has_own_rate);
       first != study.faults.end())
-    lines.push_back(format(
-        language_, kAssumedRates,
-        std::ssize(study.faults) - own - std::ranges::count(study.faults, FaultKind::restart, &Fault::kind),
-        number_text(first->per_year, 3, language_), first->title));
+    add(say(kAssumedRates,
+            std::ssize(study.faults) - own -
+                std::ranges::count(study.faults, FaultKind::restart, &Fault::kind),
+            number_text(first->per_year, 3, language_), first->title),
+        Field::rates);
   if (own > 0) lines.push_back(format(language_, kOwnRates, own));
-  lines.push_back(format(language_,
-                         study.times.is_restart_measured ? kMeasuredTimes : terms_of(advice_).repairs,
-                         duration_text(study.times.full_restart), duration_text(study.times.repair)));
+  add(say(study.times.is_restart_measured ? kMeasuredTimes : terms_of(advice_).repairs,
+          duration_text(study.times.full_restart), duration_text(study.times.repair)),
+      Field::rates);
   if (std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0)
-    lines.push_back(format(language_, kAssumedPause, duration_text(safe_pause(study.longest_pause)),
-                           duration_text(study.longest_pause)));
-  lines.push_back(format(language_, kAssumedDefaults));
+    add(say(kAssumedPause, duration_text(safe_pause(study.longest_pause)),
+            duration_text(study.longest_pause)),
+        Field::longest_pause);
+  add(say(kAssumedDefaults), Field::set);
   if (!study.transport.empty()) lines.push_back(study.transport.in(language_));
   if (focus_.candidate.configurations.size() > 1) lines.push_back(format(language_, kAssumedConditions));
   for (const UserText& text : study.assumed) lines.push_back(text.in(language_));
@@ -279,7 +324,8 @@ std::vector<std::string> Wording::not_tested() const {
   for (const UserText& text : subject_of(advice_.study.system).untested(advice_))
     lines.push_back(text.in(language_));
   if (same_strategy(advice_).size() == 1 && !terms_of(advice_).timeout.empty())
-    lines.push_back(format(language_, kUntestedTimes, terms_of(advice_).timeout));
+    lines.push_back(advice_.study.names.sentence(say(kUntestedTimes, terms_of(advice_).timeout), Field::over)
+                        .in(language_));
   if (!advice_.study.not_run.empty())
     lines.push_back(
         format(language_, kUntestedFaults, fmt::format("{}", fmt::join(advice_.study.not_run, ", "))));

@@ -11,6 +11,9 @@
 
 namespace netsplit::advice {
 
+/// A smaller difference of two times can come from the seeds. Unit: seconds.
+inline constexpr double kLeastDelay = 3;
+
 class Wording {
  public:
   /// The advice must outlive the object.
@@ -21,37 +24,59 @@ class Wording {
   std::string headline() const;
   /// What the winner achieves, or what the cluster needs.
   std::string explanation() const;
+  /// The faults that the winner survives, and the writes that it loses. May be empty.
+  std::string promise() const;
   /// Says why the row was not chosen. Empty for the winner.
   std::string objection(std::size_t row) const;
   /// Names the settings in which a row differs from the focus.
   std::string difference(std::size_t row) const;
-  /// "all stop", "3 of 9 left".
-  std::string ending(const Outcome& outcome) const;
-  /// "8 left · 48 s", "all stop · 3 in 9".
-  std::string cell(const Cell& cell) const;
-  /// "3 in 9". Empty if all runs end alike, or if none ends badly.
-  std::string count(const Cell& cell) const;
-  /// "all stop (3 in 9)"
-  std::string harm(const Cell& cell) const;
   /// "keep-majority with stable-after = 20s"
   std::string setting(const Candidate& candidate) const;
-  /// "all stop: a zone dies"
-  std::string shown_by(const Evidence& evidence) const;
-  /// The failover of a row, and the pause and the cut that its members survive.
+
+  // Short forms, for the cells of tables.
+
+  /// "all stop", "3 of 9 left".
+  std::string ending(const Outcome& outcome) const;
+  /// "8 left · 48 s", "all stop · 3 of 9 runs".
+  std::string cell(const Cell& cell) const;
+  /// "3 of 9 runs". Empty if all runs end alike, or if none ends badly.
+  std::string count(const Cell& cell) const;
+  /// "all stop (3 of 9 runs)"
+  std::string harm(const Cell& cell) const;
+
+  // Clauses, in lower case and without a full stop.
+
+  /// "if a zone dies"
+  std::string condition(std::size_t fault) const;
+  /// "the whole cluster can stop". Requires a cell with a run.
+  std::string consequence(const Cell& cell) const;
+  /// The condition and the consequence of a row's fault. One limit stands for all pauses with a split brain.
+  std::pair<std::string, std::string> risk_parts(std::size_t row, std::size_t fault) const;
+  /// "if a zone dies, the whole cluster can stop"
+  std::string risk(std::size_t row, std::size_t fault) const;
+  /// Names the first demand that the row misses. May be empty.
+  std::string missed(std::size_t row) const;
+  /// The consequence of a fault that ends worse with the second row.
+  std::string worse_clause(std::size_t from, std::size_t to, std::size_t fault) const;
+  /// What gets worse on the way from one row to another. It names so many faults, and counts the others.
+  std::vector<std::string> price_clauses(std::size_t from, std::size_t to, std::size_t named = 1) const;
+
+  // Sentences.
+
+  std::string price(std::size_t from, std::size_t to, std::size_t named = 1) const;
+  /// Empty for a system without writes.
+  std::string lost_writes(std::size_t row) const;
+  /// The failover of a row, and the pause and the cut that its members survive. It compares with `before`.
+  std::string main_times(std::size_t row, std::optional<std::size_t> before = {}) const;
+  /// The outages that main_times() leaves out. May be empty.
+  std::string further_times(std::size_t row) const;
+  /// The writes that a row loses, and both of those.
   std::string times(std::size_t row) const;
-  /// The longest outage of any fault, and the faults whose outage lasts until a repair. May be empty.
-  std::string outages(std::size_t row) const;
   /// Lists each kind of split brain with its faults: "two clusters (a zone dies; a cut)". It leaves out the
   /// faults of `named`, and the pauses that a limit stands for. May be empty.
   std::string split_brains(std::size_t row, const std::vector<std::size_t>& named = {}) const;
-  /// Names the split brains that only the second row has. Empty if there is none.
-  std::string added_splits(std::size_t from, std::size_t to) const;
   /// For each fault that is only shown: its title, and how each setting that met it has ended.
   std::vector<std::pair<std::string, std::vector<std::string>>> shown_faults() const;
-  /// Names the first demand that the row misses. May be empty.
-  std::string missed(std::size_t row) const;
-  /// Says what gets worse on the way from one row to another. It names so many faults, and counts the others.
-  std::string price(std::size_t from, std::size_t to, std::size_t named = 1) const;
   /// Says how often each row wins under other rates. Empty without a winner.
   std::string firmness() const;
   /// The split brains after restarts, with their remedies.
@@ -71,6 +96,10 @@ class Wording {
   /// Whole seconds, rounded up or down. "-" for nothing.
   static std::string at_most(std::optional<double> seconds);
   static std::string at_least(std::optional<double> seconds);
+  /// The longest pause that an answer calls safe. It has a margin. Requires Assessment::pause_doubling.
+  static std::string safe_limit(const Assessment& row) {
+    return at_least(with_margin(row.pause_doubling.value()));
+  }
   template <class... A>
   std::string operator()(const Text& text, const A&... arguments) const {
     return format(language_, text, arguments...);
@@ -80,7 +109,16 @@ class Wording {
   std::string achievements() const;
   std::string needs() const;
   std::string conflict() const;
-  std::string limits(std::size_t row) const;
+  std::string closest() const;
+  /// Empty for a row without a failover.
+  std::string failover_clause(std::size_t row, std::optional<std::size_t> before) const;
+  std::string write_clause(const Assessment& own, const Assessment& before) const;
+  /// The pause and the cut that a row's members survive. Their `stated` is 0 if it is not known.
+  std::pair<Limit, Limit> limits(std::size_t row) const;
+  std::string unavailable(const Candidate& candidate) const;
+  std::vector<std::string> objections(std::size_t row) const;
+  /// A clause like risk(), for one run.
+  std::string shown_by(const Evidence& evidence) const;
   /// Names a few titles, and counts the others.
   std::string some_of(std::vector<std::string> titles) const;
 
@@ -88,6 +126,11 @@ class Wording {
   const Assessment& focus_;
   Language language_;
 };
+
+/// Gives each clause a capital and a full stop. It skips empty ones.
+std::string as_sentences(const std::vector<std::string>& clauses);
+/// Joins the sentences that are not empty.
+std::string as_paragraph(const std::vector<std::string>& sentences);
 
 /// Returns the answer for results of version 0.1.0 that ran the fixed splits of a cluster. They lack what
 /// the rule needs. Nothing for any other batch.

@@ -65,7 +65,7 @@ std::string Change::line(std::string_view root) const {
 }
 
 std::string Change::flag() const {
-  return removes_key ? "# " + text() : fmt::format("-kernel {} {}", key, value);
+  return removes_key ? "# Remove " + key : fmt::format("-kernel {} {}", key, value);
 }
 
 std::string Change::text() const {

@@ -11,8 +11,9 @@
 namespace netsplit::incident {
 namespace {
 
-constexpr Text kSourceWriters{"Writers: {}.", "Autores: {}."}, kSourceIs{"{} is {}", "{} es {}"},
-    kNextSource{"{}; {}", "{}; {}"}, kMoreSources{"{}; {} more", "{}; {} más"};
+constexpr Text kSourceWriters{"netsplit takes {}.", "netsplit atribuye {}."},
+    kSourceIs{"{} for {}", "{} a {}"}, kNextSource{"{}, {}", "{}, {}"},
+    kMoreSources{"{}, and has {} more files", "{}, y tiene {} archivos más"};
 constexpr Text kSharedSource{
     "{0} has the lines of {1}. {2} {2:line there names|lines there name} no writer. Export the name of the pod, or one file for each node.",
     "{0} tiene las líneas de {1}. {2} {2:línea no nombra|líneas no nombran} a su autor. Exporte el nombre del pod, o un archivo por nodo."};
@@ -80,7 +81,10 @@ std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details,
       sentences.push_back(source.writers.size() > 1 ? say(kSharedSource, name, nodes, source.unattributed)
                                                     : say(kSourceOfNobody, name, source.unattributed));
     // A source with the name of its node needs no explanation.
-    if (source.writers.size() != 1 || name == names[source.writers.front().index()]) continue;
+    if (source.writers.size() != 1) continue;
+    if (const std::string& writer = names[source.writers.front().index()];
+        name == writer || (name == writer + ".log" && !has_details))
+      continue;
     if (++listed > kMostSources && !has_details) continue;
     writers = writers.empty() ? say(kSourceIs, name, nodes)
                               : say(kNextSource, writers, say(kSourceIs, name, nodes));

@@ -31,7 +31,8 @@ constexpr Text kScenarioAbout{
 constexpr Text kNotRepeated{"the logs have this line, but this run does not repeat it",
                             "los registros tienen esta línea, pero esta ejecución no la repite"};
 
-UserText worded(const Fault& fault, const Explanation& explanation, const Incident& incident) {
+UserText worded(const Fault& fault, const Explanation& explanation, const Incident& incident,
+                const logs::Sides& sides = {}) {
   const auto count_hits = [](const Faults& faults, NodeId from, NodeId to) {
     return std::ranges::count_if(faults, [&](const Fault& one) { return one.hits(from, to); });
   };
@@ -47,19 +48,7 @@ UserText worded(const Fault& fault, const Explanation& explanation, const Incide
     for (const Hypothesis& other : explanation.ties)
       has_direction = has_direction && (count_hits(other.faults, from, to) > 0) == fault.hits(from, to);
   }
-  return fault_text(fault, incident.names, has_direction);
-}
-
-UserText sentence_of(const Explanation& explanation, const Incident& incident) {
-  Faults faults = explanation.ties.front().faults;
-  std::ranges::stable_sort(faults, {}, [](const Fault& fault) { return fault.spans.front().start; });
-  UserText text;
-  for (const Fault& fault : faults) {
-    const UserText one = joined(worded(fault, explanation, incident),
-                                fault.kind == FaultKind::overload ? ", " : " ", spans_text(fault));
-    text = text.empty() ? one : say(kThen, text, one);
-  }
-  return text;
+  return fault_text(fault, incident.names, has_direction, sides);
 }
 
 UserText sign_in_log(NodeId node, const Faults& faults, const Incident& incident) {
@@ -176,6 +165,18 @@ std::vector<TimelineRow> inferred_rows(const std::vector<Explanation>& all, cons
 }
 
 }  // namespace
+
+UserText sentence_of(const Explanation& explanation, const Incident& incident, const logs::Sides& sides) {
+  Faults faults = explanation.ties.front().faults;
+  std::ranges::stable_sort(faults, {}, [](const Fault& fault) { return fault.spans.front().start; });
+  UserText text;
+  for (const Fault& fault : faults) {
+    const UserText one = joined(worded(fault, explanation, incident, sides),
+                                fault.kind == FaultKind::overload ? ", " : " ", spans_text(fault));
+    text = text.empty() ? one : say(kThen, text, one);
+  }
+  return text;
+}
 
 UserText observation_text(const Observation& o, const Incident& incident) {
   const logs::Event event{

@@ -30,6 +30,9 @@ struct Explanations {
 Explanations explain_ties(const std::vector<Hypothesis>& ties, const Incident& incident,
                           const logs::Logs& logs, Runner& runner, std::optional<double> ended = {});
 
+/// Explanation::text, with the names of these sides.
+UserText sentence_of(const Explanation& explanation, const Incident& incident, const logs::Sides& sides = {});
+
 /// "a marks c as unreachable at 02:10:42"
 UserText observation_text(const Observation& observation, const Incident& incident);
 

@@ -3,7 +3,6 @@
 #include <cmath>
 
 #include "sim/base/say.hpp"
-#include "sim/clusters/logs/event_text.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 
 namespace netsplit::incident {
@@ -14,7 +13,7 @@ constexpr Text kFaultSentences[] = {
     {"{0} {1:crashes|crash}", "{1:cae|caen} {0}"},
     {"the {1:process|processes} of {0} {1:ends|end}", "{1:termina el proceso|terminan los procesos} de {0}"},
     {"{0} {1:is|are} cut off from {2}", "{0} {1:pierde|pierden} el contacto con {2}"},
-    {"{0} {1:stands|stand} still", "{0} se {1:queda|quedan} en pausa"},
+    {"{0} {1:pauses|pause}", "{0} se {1:queda|quedan} en pausa"},
     {"{0} {1:is|are} cut off from {2} only", "{0} {1:pierde|pierden} el contacto solo con {2}"},
     {"messages from {0} to {2} are lost", "se pierden los mensajes de {0} hacia {2}"},
     {"{0} {1:stalls|stall}, as under overload", "{0} se {1:atasca|atascan}, como en una sobrecarga"},
@@ -43,7 +42,8 @@ bool Fault::hits(NodeId from, NodeId to) const {
          (kind != FaultKind::one_way && contains(these, to) && contains(those, from));
 }
 
-UserText fault_text(const Fault& fault, const std::vector<std::string>& names, bool has_direction) {
+UserText fault_text(const Fault& fault, const std::vector<std::string>& names, bool has_direction,
+                    const logs::Sides& sides) {
   if (fault.kind == FaultKind::loss && fault.these == fault.those) return say(kAllLossy);
   const bool is_open = fault.is_cut() && !has_direction;
   const FaultKind kind =
@@ -54,9 +54,9 @@ UserText fault_text(const Fault& fault, const std::vector<std::string>& names, b
   const UserText text =
       fault.rejects
           ? say(kind == FaultKind::one_way ? kRejectsFrom : kRejectsBetween,
-                logs::nodes_text(fault.these, names), logs::nodes_text(fault.those, names))
-          : say(kFaultSentences[static_cast<std::size_t>(kind)], logs::nodes_text(fault.these, names),
-                fault.these.size(), logs::nodes_text(fault.those, names));
+                logs::nodes_text(fault.these, names, sides), logs::nodes_text(fault.those, names, sides))
+          : say(kFaultSentences[static_cast<std::size_t>(kind)], logs::nodes_text(fault.these, names, sides),
+                logs::grammatical_number(fault.these, sides), logs::nodes_text(fault.those, names, sides));
   return is_open ? say(kAnyDirection, text) : text;
 }
 

@@ -9,6 +9,7 @@
 
 #include "sim/base/node_set.hpp"
 #include "sim/base/text.hpp"
+#include "sim/clusters/logs/event_text.hpp"
 
 namespace netsplit::incident {
 
@@ -68,8 +69,9 @@ struct Fault {
 };
 using Faults = std::vector<Fault>;
 
-/// "c stands still". `has_direction` is false if a cut in another direction fits too.
-UserText fault_text(const Fault& fault, const std::vector<std::string>& names, bool has_direction = true);
+/// "c pauses". `has_direction` is false if a cut in another direction fits too.
+UserText fault_text(const Fault& fault, const std::vector<std::string>& names, bool has_direction = true,
+                    const logs::Sides& sides = {});
 /// "at 02:10:38 for 27 s".
 UserText spans_text(const Fault& fault);
 

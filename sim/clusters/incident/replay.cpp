@@ -150,6 +150,7 @@ class Replayer {
     replay_.unknown_warnings = logs_.unknown_warnings;
     if (logs_.unknown_warnings > 0) replay_.first_unknown = place_of(logs_.first_unknown, logs_);
     write_timeline();
+    write_outline(period);
     replay_.lines = logs_.lines;
     replay_.runs = runner_.runs();
     return std::move(replay_);
@@ -202,7 +203,7 @@ class Replayer {
     if (periods.empty()) return {};
     const auto chosen = from ? periods.begin() : std::ranges::max_element(periods, {}, [&](const Period& p) {
       const std::vector<logs::Event> events = events_in(logs_.events, p);
-      return std::tuple(!logged_outcome(events, logs_).empty(),
+      return std::tuple(!logged_outcome(events, {names_in(logs_)}).empty(),
                         std::ranges::any_of(events,
                                             [](const logs::Event& e) {
                                               return e.kind == Kind::unreachable || e.kind == Kind::timeout;
@@ -213,7 +214,8 @@ class Replayer {
     if (!request_.has_details)
       shown_ = {std::max(shown_.from, period.from - kQuietBetween),
                 std::min(shown_.until, period.until + kQuietBetween)};
-    replay_.outcome = logged_outcome(events_in(logs_.events, period), logs_);
+    replay_.outcome = logged_outcome(events_in(logs_.events, period), {names_in(logs_)});
+    logged_harms_ = replay_.outcome.size();
     periods.erase(chosen);
     replay_.others = std::move(periods);
     return period;
@@ -237,6 +239,7 @@ class Replayer {
             events.empty() ? period.from : events[std::min(events.size(), kMostComparedEvents) - 1].time;
         until < period.until) {
       period.until = until;
+      is_whole_ = false;
       replay_.assumed.push_back(
           request_.names.sentence(say(kOnlyUntil, logs::clock_text(until)), Field::from));
     }
@@ -322,10 +325,29 @@ class Replayer {
     std::erase_if(logs_.events, [&](const logs::Event& e) {
       return e.has_time && (e.time < shown_.from || e.time > shown_.until);
     });
-    replay_.timeline = timeline_of(logs_.events, logs_, !request_.has_details);
+    replay_.timeline = timeline_of(logs_.events, logs_, {names_in(logs_)}, !request_.has_details);
     replay_.timeline.insert(replay_.timeline.begin(), replay_.explanations.inferred.begin(),
                             replay_.explanations.inferred.end());
     std::ranges::stable_sort(replay_.timeline, {}, &TimelineRow::time);
+  }
+
+  void write_outline(const std::optional<Period>& period) {
+    Outline& outline = replay_.outline;
+    outline.harms = replay_.outcome;
+    const Explanation* const best = replay_.best();
+    if (best == nullptr) {
+      outline.events = key_events(period ? events_in(logs_.events, *period) : logs_.events, logs_,
+                                  {names_in(logs_)}, replay_.finding == Finding::too_little);
+      return;
+    }
+    const Incident& incident = replay_.incident;
+    outline.sides = sides_of(*best, incident);
+    const Naming naming{incident.names, outline.sides};
+    outline.events = key_events(incident.events, logs_, naming, !incident.refusals.empty());
+    // Of a long incident, only the first events were compared.
+    if (const std::vector<UserText> harms = logged_outcome(incident.events, naming);
+        is_whole_ && harms.size() == logged_harms_)
+      std::ranges::copy(harms, outline.harms.begin());
   }
 
   logs::Logs logs_;
@@ -333,6 +355,9 @@ class Replayer {
   Runner& runner_;
   Replay replay_;
   Period shown_;
+  /// So many sentences at the start of Replay::outcome come from logged_outcome().
+  std::size_t logged_harms_ = 0;
+  bool is_whole_ = true;
 };
 
 }  // namespace

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/clusters/incident/explanations.hpp"
+#include "sim/clusters/incident/outline.hpp"
 #include "sim/clusters/incident/what_if.hpp"
 #include "sim/clusters/logs/read_logs.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
@@ -46,6 +46,7 @@ struct Replay {
   std::vector<TimelineRow> timeline{};
   bool has_dates = false, is_utc = false;
   std::vector<UserText> outcome{};
+  Outline outline{};
   Incident incident{};
   Explanations explanations{};
   std::vector<WhatIfTable> what_if{};
@@ -85,6 +86,7 @@ void check_logs(logs::Logs& logs, const logs::LogFiles& files, const ReplayReque
 /// Requires logs whose clocks are not aligned yet. Throws BadInput for a wrong time or node in the request.
 Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner);
 
+/// Without details, it has the outline and the best other setting. With them, it has every row and setting.
 std::string replay_text(const Replay& replay, bool has_details, Language language, bool colour);
 /// docs/reference/replay.md lists the keys.
 Json replay_json(const Replay& replay, Language language);

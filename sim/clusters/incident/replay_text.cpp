@@ -3,12 +3,15 @@
 #include <algorithm>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/settings_text.hpp"
 #include "sim/clusters/incident/wording.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 
 namespace netsplit::incident {
 namespace {
+
+constexpr Text kAssumedThat{"Assumed:", "Supuestos:"}, kSideHas{"  {}: {}", "  {}: {}"};
 
 class ReplayText {
  public:
@@ -20,13 +23,22 @@ class ReplayText {
         page_(colour) {}
 
   std::string write() {
-    for (const UserText& fact : replay_.outcome) paragraph(fact.in(language_), Ink::bold);
-    answer();
-    timeline();
+    opening();
+    if (!has_details_) rows(replay_.outline.events);
+    block(advice::as_paragraph(words_.remarks(has_details_)));
     for (const TitledList& one : words_.differences()) list(one);
-    what_if();
-    list(words_.other_incidents());
-    config::add_list(page_, words_.in(config::kAssumedHeading), config::texts_in(replay_.assumed, language_));
+    block(words_.best_settings());
+    const std::vector<std::string> assumed = config::texts_in(replay_.assumed, language_);
+    if (has_details_) {
+      timeline();
+      what_if();
+      list(words_.other_incidents());
+      config::add_list(page_, words_.in(config::kAssumedHeading), assumed);
+    } else {
+      block(
+          advice::as_paragraph({words_.last_other_incident(), assumed.empty() ? "" : words_.in(kAssumedThat),
+                                advice::as_paragraph(assumed)}));
+    }
     return page_.text();
   }
 
@@ -34,35 +46,50 @@ class ReplayText {
   void paragraph(const std::string& text, Ink ink = Ink::plain) {
     if (!text.empty()) page_.wrapped(printable(text), 0, ink);
   }
+  /// A paragraph after an empty line.
+  void block(const std::string& text) {
+    if (!text.empty()) page_.line("");
+    paragraph(text);
+  }
   std::size_t at_most(std::size_t most, std::size_t count) const {
     return has_details_ || count <= most + 1 ? count : most;
   }
 
   void list(const TitledList& whole) {
     std::vector<std::string> items = whole.items;
-    if (const std::size_t count = items.size(), kept = at_most(6, count); kept < count) {
+    if (const std::size_t count = items.size(), kept = at_most(2, count); kept < count) {
       items.resize(kept);
       items.push_back(words_.in(kMoreRows, count - kept));
     }
     config::add_list(page_, whole.title, items);
   }
 
-  void numbered(UserText Explanation::* part) {
+  template <class Say>
+  void numbered(Say say_of) {
     const std::vector<Explanation>& all = replay_.explanations.all;
-    const std::size_t kept = at_most(6, all.size());
-    for (std::size_t e = 0; e < kept; ++e)
-      page_.wrapped(fmt::format("  {}. {}", e + 1, printable((all[e].*part).in(language_))), 5);
+    const std::size_t kept = at_most(4, all.size());
+    for (std::size_t e = 0; e < kept; ++e) page_.wrapped(fmt::format("  {}. {}", e + 1, say_of(all[e])), 5);
     if (kept < all.size()) page_.line("  " + words_.in(kMoreRows, all.size() - kept));
   }
 
-  void answer() {
+  void harms() {
+    for (const UserText& harm : replay_.outline.harms) paragraph(harm.in(language_), Ink::bold);
+  }
+
+  void opening() {
+    const bool has_ties = replay_.explanations.all.size() > 1;
+    // Without an explanation, the harm is the main fact.
+    if (replay_.best() == nullptr) harms();
     paragraph(words_.finding(), Ink::bold);
-    if (replay_.explanations.all.size() > 1) {
-      numbered(&Explanation::text);
+    if (has_ties) {
+      numbered([&](const Explanation& one) { return words_.explanation(one); });
       paragraph(words_.deciding_log());
-      if (replay_.explanations.deciding_log) numbered(&Explanation::sign);
+      if (replay_.explanations.deciding_log)
+        numbered([&](const Explanation& one) { return printable(one.sign.in(language_)); });
     }
-    for (const std::string& remark : words_.remarks()) paragraph(remark);
+    if (replay_.best() != nullptr) harms();
+    for (const std::string& hint : words_.hints()) paragraph(hint);
+    for (const auto& [side, members] : words_.sides()) page_.wrapped(words_.in(kSideHas, side, members), 4);
   }
 
   void row(const TimelineRow& row) {
@@ -86,21 +113,23 @@ class ReplayText {
     }
   }
 
-  void timeline() {
-    const std::vector<TimelineRow>& rows = replay_.timeline;
-    if (rows.empty()) return;
-    page_.title(words_.in(kTimelineHeading), replay_.is_utc ? "UTC" : "");
-    const std::size_t kept = at_most(100, rows.size());
+  /// Each day has a line of its own.
+  void rows(const std::vector<TimelineRow>& all) {
     std::string day;
-    for (std::size_t r = 0; r < rows.size(); ++r) {
-      if (r == kept / 2 && kept < rows.size()) {
-        page_.line("  " + words_.in(kMoreRows, rows.size() - kept));
-        r += rows.size() - kept;
-      }
-      if (replay_.has_dates && rows[r].time && day != logs::date_text(*rows[r].time))
-        page_.line("  " + (day = logs::date_text(*rows[r].time)), Ink::dim);
-      row(rows[r]);
+    if (!has_details_ && !all.empty()) page_.line("");
+    for (const TimelineRow& one : all) {
+      if (replay_.has_dates && one.time && day != logs::date_text(*one.time))
+        page_.line(
+            "  " + (day = logs::date_text(*one.time)) + (replay_.is_utc && !has_details_ ? " UTC" : ""),
+            Ink::dim);
+      row(one);
     }
+  }
+
+  void timeline() {
+    if (replay_.timeline.empty()) return;
+    page_.title(words_.in(kTimelineHeading), replay_.is_utc ? "UTC" : "");
+    rows(replay_.timeline);
   }
 
   void what_if_rows(const std::vector<WhatIf>& rows) {
@@ -114,11 +143,11 @@ class ReplayText {
   }
 
   void what_if() {
-    if (replay_.what_if.empty() && !replay_.withholds_advice) return;
+    if (replay_.what_if.empty()) return;
     page_.title(words_.in(kWhatIfHeading), "");
-    paragraph(words_.before_tables());
     for (const WhatIfTable& table : replay_.what_if) {
-      paragraph(words_.condition(table));
+      if (const std::string condition = words_.condition(table); !condition.empty())
+        paragraph(condition + ":");
       what_if_rows(table.rows);
     }
     for (const std::string& note : words_.after_tables()) paragraph(note);

@@ -28,8 +28,8 @@ constexpr Text kStillTwo{
     "Two singletons may still be running: {1} started one at {2}, and no line shows that {3} stopped its own.",
     "Puede que sigan activas dos instancias únicas: «{1}» arrancó una a las {2}, y ninguna línea muestra que «{3}» detuviera la suya."};
 constexpr Text kSingletonGap{
-    "A singleton stopped on {3}. After {0}, {1} started it.",
-    "Una instancia única se detuvo en «{3}» y no arrancó en «{1}» hasta {0} después."};
+    "No singleton ran for {0}: {3} stopped it, and {1} then started it.",
+    "No hubo instancia única durante {0}: «{3}» la detuvo, y después la arrancó «{1}»."};
 
 struct EventGroup {
   logs::Event event;
@@ -85,7 +85,7 @@ std::string place_of(const logs::Event& event, const logs::Logs& logs) {
 }
 
 std::vector<TimelineRow> timeline_of(const std::vector<logs::Event>& events, const logs::Logs& logs,
-                                     bool merges) {
+                                     const Naming& naming, bool merges) {
   constexpr double kTogether = 2, kRepeating = 70;  // seconds
   std::vector<EventGroup> groups;
   groups.reserve(events.size());
@@ -104,19 +104,19 @@ std::vector<TimelineRow> timeline_of(const std::vector<logs::Event>& events, con
              (a.event.kind != Kind::stuck || a.event.records == b.event.records);
     });
   }
-  const std::vector<std::string> names = names_in(logs);
   std::vector<TimelineRow> rows;
   for (EventGroup& group : groups) {
-    UserText text = logs::event_text(group.event, group.writers, names);
+    UserText text = logs::event_text(group.event, group.writers, naming.names, naming.sides);
     if (group.last > group.event.time + 2 * kTogether)
       text = say(kRepeats, text, logs::clock_text(group.last));
     rows.push_back({group.event.has_time ? std::optional(group.event.time) : std::nullopt,
-                    logs::kind_key(group.event.kind), text, std::move(group.places)});
+                    logs::kind_key(group.event.kind), text, std::move(group.places), group.writers,
+                    group.event.peers});
   }
   return rows;
 }
 
-std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, const logs::Logs& logs) {
+std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, const Naming& naming) {
   NodeSet downed, rivals, paused;
   std::set<std::pair<NodeId, NodeId>> removals;
   for (const logs::Event& event : events) {
@@ -137,10 +137,11 @@ std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, con
     removals.emplace(event.node, event.peers.front());
     if (removals.contains({event.peers.front(), event.node})) rivals = set_union(event.peers, {event.node});
   }
-  if (!rivals.empty()) return {say(kRemovedEachOther, logs::nodes_text(rivals, names_in(logs)))};
-  if (!paused.empty()) return {say(kRabbitPaused, logs::nodes_text(paused, names_in(logs)))};
+  if (!rivals.empty()) return {say(kRemovedEachOther, logs::nodes_text(rivals, naming.names))};
+  if (!paused.empty()) return {say(kRabbitPaused, logs::nodes_text(paused, naming.names, naming.sides))};
   if (downed.empty()) return {};
-  return {say(kWereDowned, logs::nodes_text(downed, names_in(logs)), downed.size())};
+  return {say(kWereDowned, logs::nodes_text(downed, naming.names, naming.sides),
+              logs::grammatical_number(downed, naming.sides))};
 }
 
 std::vector<SingletonRun> singleton_runs(const logs::Logs& logs) {

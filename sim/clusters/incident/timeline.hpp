@@ -17,6 +17,7 @@ struct TimelineRow {
   UserText text;
   /// "shop-0.log:13". Empty if the row is inferred.
   std::vector<std::string> places{};
+  NodeSet writers{}, peers{};
 };
 
 /// By NodeId.
@@ -26,12 +27,18 @@ std::string short_path(const std::string& path, const logs::Logs& logs);
 /// Returns a line's place, with such a path.
 std::string place_of(const logs::Event& event, const logs::Logs& logs);
 
+/// The names for the NodeIds of some events.
+struct Naming {
+  std::vector<std::string> names;
+  logs::Sides sides{};
+};
+
 /// With `merges`, equal events within two seconds share a row, and so do lines that only repeat.
 std::vector<TimelineRow> timeline_of(const std::vector<logs::Event>& events, const logs::Logs& logs,
-                                     bool merges);
+                                     const Naming& naming, bool merges);
 
 /// Returns the downings and the signs of a split brain that the lines state.
-std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, const logs::Logs& logs);
+std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, const Naming& naming);
 
 /// The time in which a node ran a singleton. Without a line for its end, it ends with the node's last line.
 struct SingletonRun {

@@ -16,6 +16,23 @@ namespace {
 
 using config::Parameters;
 
+constexpr Text kSlowerReaction{"A longer timeout also delays the reaction to a real crash.",
+                               "Un plazo más largo también retrasa la reacción ante una caída real."},
+    kNeedsLease{
+        "That needs a lease service, and the runs assume that every side reaches it.",
+        "Eso exige un servicio de concesiones, y las ejecuciones suponen que todas las partes lo alcanzan."},
+    kNamesDiffer{"The names of global can then differ between nodes.",
+                 "Entonces los nombres de global pueden diferir entre nodos."},
+    kUnstableSplits{"An unstable network can then leave two clusters.",
+                    "Entonces una red inestable puede dejar dos clústeres."},
+    kOldestDecides{"A small side with the oldest member can then stop a large one.",
+                   "Entonces una parte pequeña con el miembro más antiguo puede detener a otra mayor."};
+
+struct OtherSettings {
+  Parameters parameters;
+  Text price;
+};
+
 /// Returns the longest span that has an end, in seconds.
 double longest_span(const std::vector<Hypothesis>& ties) {
   double longest = 0;
@@ -27,22 +44,23 @@ double longest_span(const std::vector<Hypothesis>& ties) {
 }
 
 /// The first ones are those of the incident.
-std::vector<Parameters> settings_to_try(const Incident& incident, const Model& model, double longest) {
+std::vector<OtherSettings> settings_to_try(const Incident& incident, const Model& model, double longest) {
   constexpr double kLongestTimeout = 180, kLongestHeartbeatPause = 15;  // seconds
   const Parameters& own = model.parameters;
-  std::vector<Parameters> all{own};
-  const auto add = [&](const Parameters& other) {
-    if (std::ranges::count(all, other) == 0) all.push_back(other);
+  std::vector<OtherSettings> all{{own, {}}};
+  const auto add = [&](const Parameters& other, const Text& price = {}) {
+    if (std::ranges::count(all, other, &OtherSettings::parameters) == 0) all.push_back({other, price});
   };
   const auto add_longer = [&](const char* parameter, double now, double seconds) {
     if (seconds > now && seconds <= kLongestTimeout)
-      add(config::with_value(own, parameter, fmt::format("{}s", 5 * std::ceil(seconds / 5))));
+      add(config::with_value(own, parameter, fmt::format("{}s", 5 * std::ceil(seconds / 5))),
+          kSlowerReaction);
   };
   if (incident.is_erlang) {
     for (const double seconds : std::set{2 * model.detection(), std::min(2.5 * longest, kLongestTimeout)})
       add_longer(config::kTickTime, model.detection(), seconds);
     if (incident.has(Kind::expels) || incident.has(Kind::disconnects))
-      add(config::with_value(own, config::kPreventOverlap, "false"));
+      add(config::with_value(own, config::kPreventOverlap, "false"), kNamesDiffer);
     return all;
   }
   // TCP can stay silent for as long again as a cut has lasted.
@@ -54,9 +72,10 @@ std::vector<Parameters> settings_to_try(const Incident& incident, const Model& m
   for (const Parameters& reset : config::single_resets(own, incident.members.size()))
     if (reset.of_strategy != own.of_strategy) add(reset);
   if (own.has_resolver() && std::ranges::count(incident.seen, Decision::down_all, &Observation::decision) > 0)
-    add(config::with_value(own, "split-brain.down-all-when-unstable", "off"));
-  for (const char* strategy : {"keep-majority", "lease-majority"}) add(config::with_strategy(own, strategy));
-  if (incident.oldest) add(config::with_strategy(own, "keep-oldest"));
+    add(config::with_value(own, "split-brain.down-all-when-unstable", "off"), kUnstableSplits);
+  add(config::with_strategy(own, "keep-majority"));
+  add(config::with_strategy(own, "lease-majority"), kNeedsLease);
+  if (incident.oldest) add(config::with_strategy(own, "keep-oldest"), kOldestDecides);
   return all;
 }
 
@@ -100,8 +119,9 @@ bool repeats_losses(const Run& run, const Incident& incident, const Model& model
          (incident.is_excerpt || std::ranges::includes(logged, reported_losses(run.events, incident, until)));
 }
 
-WhatIf try_settings(const Parameters& parameters, const Incident& incident,
-                    const std::vector<Hypothesis>& ties, bool varies_end, Runner& runner) {
+WhatIf try_settings(const OtherSettings& other, const Incident& incident, const std::vector<Hypothesis>& ties,
+                    bool varies_end, Runner& runner) {
+  const Parameters& parameters = other.parameters;
   const std::size_t runs = incident.members.size() <= 12 ? std::clamp<std::size_t>(ties.size(), 10, 20) : 4;
   const config::Product product{incident.is_erlang ? config::Family::erlang : config::Family::pekko};
   WhatIf row{config::changes_text(parameters, {product, ties.front().model.parameters}), {}};
@@ -129,6 +149,7 @@ WhatIf try_settings(const Parameters& parameters, const Incident& incident,
     ++row.endings[outcome_of(*run, ending, incident)];
     repeating += repeats_losses(*run, incident, model) ? 1U : 0U;
   }
+  row.price = other.price;
   row.repeats_logs = 2 * repeating > runs;
   return row;
 }
@@ -182,11 +203,10 @@ std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hyp
   if (!healed.empty()) tables.push_back({Condition::ended, end});
   if (healed.empty() || (!ended && !lasting.empty()))
     tables.push_back({healed.empty() ? Condition::none : Condition::lasted});
-  for (const Parameters& parameters :
+  for (const OtherSettings& other :
        settings_to_try(incident, ties.front().model, longest_span(healed.empty() ? ties : healed))) {
     for (WhatIfTable& table : tables)
-      table.rows.push_back(try_settings(parameters, bare,
-                                        table.condition == Condition::ended ? healed : lasting,
+      table.rows.push_back(try_settings(other, bare, table.condition == Condition::ended ? healed : lasting,
                                         table.condition == Condition::ended && !incident.is_erlang, runner));
     std::erase_if(tables, [](const WhatIfTable& table) { return !table.rows.front().repeats_logs; });
   }

@@ -27,6 +27,8 @@ struct WhatIf {
   std::map<Outcome, std::size_t> endings;
   /// In most runs, the members with a log report the same losses as in the logs.
   bool repeats_logs = false;
+  /// What the change costs in other faults. Empty for a change that has no general price.
+  Text price{};
 };
 
 /// The answers under one assumption about the faults whose end is unknown.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/logs/event_text.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 
@@ -18,22 +19,33 @@ constexpr Text kFindings[] = {
     {"These logs show no fault.", "Estos registros no muestran ningún fallo."},
     {"These lines are not enough to infer a fault. netsplit needs lines that have a time with seconds, and that report a timeout, an unreachable member or a decision. Add any logs that are missing.",
      "Estas líneas no bastan para deducir un fallo. netsplit necesita líneas con hora y segundos que informen de un plazo vencido, un miembro inalcanzable o una decisión. Añada los registros que falten."},
-    {"This incident has too many members or lines for a search. To choose a part of it: --from, --until",
-     "Este incidente tiene demasiados miembros o líneas para buscar un fallo. Para elegir una parte: --from, --until"}};
+    {"This incident has too many members or lines for a search. Choose a part of it with {1}.",
+     "Este incidente tiene demasiados miembros o líneas para buscar un fallo. Elija una parte con {1}."}};
 constexpr Text kTried{
-    "netsplit tried up to three crashes, pauses, cuts and resets, and packet loss. Check the settings (--config), the number of members (--nodes) and the clocks (--clock).",
-    "netsplit probó hasta tres caídas, pausas, cortes y resets, y la pérdida de paquetes. Revise los ajustes (--config), el número de miembros (--nodes) y los relojes (--clock)."};
+    "netsplit tried up to three crashes, pauses, cuts and resets, and packet loss. Check {}, {} and {}.",
+    "netsplit probó hasta tres caídas, pausas, cortes y resets, y la pérdida de paquetes. Revise {}, {} y {}."};
+constexpr Text kTheSettings{"the settings", "los ajustes"},
+    kTheSize{"the number of members", "el número de miembros"}, kTheClocks{"the clocks", "los relojes"},
+    kTheEnd{"the end of the fault", "el final del fallo"};
+constexpr Text kCutSplit{"A network cut split the cluster {}.", "Un corte de red dividió el clúster {}."},
+    kOneWayFits{"A cut in only one direction fits too.", "También encaja un corte en un solo sentido."};
 constexpr Text kAgreement{
-    "{3:Its run|The run of the first} repeats {0} of {1} {1:observation|observations}. {2} of {4} members {2:has|have} lines here.",
-    "{3:Su ejecución|La ejecución de la primera} repite {0} de {1} {1:observación|observaciones}. {2} de los {4} miembros {2:tiene|tienen} líneas aquí."};
+    "A simulation of {2:this fault|the first} repeats {0} of the {1} {1:observation|observations} in the logs.",
+    "Una simulación de {2:este fallo|la primera} repite {0} de las {1} {1:observación|observaciones} de los registros."},
+    kWholeAgreement{
+        "A simulation of {2:this fault|the first} repeats {1:the one observation|all {1} observations} in the logs.",
+        "Una simulación de {2:este fallo|la primera} repite {1:la única observación|las {1} observaciones} de los registros."},
+    kFewWriters{
+        "Only {0} of the {1} members {0:has|have} a log, so more may have failed.",
+        "Solo {0} de los {1} miembros {0:tiene|tienen} registro, así que puede haber fallado algo más."};
 constexpr Text kOnlySimilar{
     "Loss is random, so its runs give similar lines, but not the same ones. A congested link or a starved process can look the same.",
     "La pérdida es aleatoria, así que sus ejecuciones dan líneas parecidas, pero no las mismas. Un enlace saturado o un proceso sin recursos pueden verse igual."};
-constexpr Text kOnlyAPart{"Lines or logs are missing, so more may have failed.",
-                          "Faltan líneas o registros, así que puede haber fallado algo más."};
+constexpr Text kOnlyAPart{"Lines are missing, so more may have failed.",
+                          "Faltan líneas, así que puede haber fallado algo más."};
 constexpr Text kCutOrLoss{
-    "TCP backs off, so heavy packet loss or a flapping link can give the same lines.",
-    "TCP espacia sus reintentos, así que una pérdida alta de paquetes o un enlace intermitente pueden dar las mismas líneas."};
+    "Heavy packet loss or a flapping link can leave the same lines.",
+    "Una pérdida alta de paquetes o un enlace intermitente pueden dejar las mismas líneas."};
 constexpr Text kRunsShared{
     "The runs are divided among the faults and directions that fit. Their counts are not probabilities.",
     "Las ejecuciones se reparten entre los fallos y sentidos que encajan. Sus recuentos no son probabilidades."};
@@ -41,10 +53,10 @@ constexpr Text kLeaseReached{"With lease-majority, every side reaches the lease 
                              "Con lease-majority, todos los lados alcanzan el servicio de concesiones."};
 constexpr Text kOnlyLeaves{"No crash or network fault is needed to explain these lines.",
                            "No hace falta ninguna caída ni ningún fallo de red para explicar estas líneas."};
-constexpr Text kIfNoCrash{"If it was no crash, and ended at {}:", "Si no fue una caída y terminó a las {}:"};
+constexpr Text kIfNoCrash{"If it was no crash and ended at {}", "Si no fue una caída y terminó a las {}"};
 constexpr Text kWhyPause{
-    "The logs do not show why. Look for garbage collection, CPU throttling and blocked threads.",
-    "Los registros no muestran el motivo. Busque pausas del recolector de basura, límites de CPU e hilos bloqueados."};
+    "The logs do not show the cause of the pause. Look for garbage collection, CPU throttling and blocked threads.",
+    "Los registros no muestran la causa de la pausa. Busque pausas del recolector de basura, límites de CPU e hilos bloqueados."};
 constexpr Text kLogWouldTell{"The whole log of {} would tell the most:",
                              "El registro completo de «{}» es el que más aclararía:"};
 constexpr Text kNoLogTells{
@@ -52,11 +64,10 @@ constexpr Text kNoLogTells{
     "netsplit no encontró ninguna línea de registro que lo aclare. Revise los códigos de salida de los procesos y los registros de las máquinas y de la red."};
 constexpr Text kMissedHeading{"In the logs, but not in the run", "En los registros, pero no en la ejecución"},
     kExtraHeading{"In the run, but not in the logs", "En la ejecución, pero no en los registros"};
-constexpr Text kEndOpen{
-    "No line shows when the fault ended, and the answer depends on that. If you know it: --ended TIME",
-    "Ninguna línea muestra cuándo terminó el fallo, y la respuesta depende de eso. Si lo sabe: --ended HORA"};
-constexpr Text kIfEnded{"If the fault ended at {}:", "Si el fallo terminó a las {}:"},
-    kIfLasted{"If it lasted:", "Si persistió:"}, kUnchanged{"unchanged", "sin cambios"};
+constexpr Text kEndOpen{"No line shows when the fault ended",
+                        "Ninguna línea muestra cuándo terminó el fallo"};
+constexpr Text kIfEnded{"If it ended at {}", "Si terminó a las {}"},
+    kIfLasted{"If it lasted", "Si persistió"}, kUnchanged{"unchanged", "sin cambios"};
 constexpr Text kTwoClusters{"two clusters", "dos clústeres"},
     kUndecided{"members stay unreachable", "quedan miembros inalcanzables"},
     kAllStop{"all members stop", "paran todos los miembros"},
@@ -66,9 +77,23 @@ constexpr Text kTwoClusters{"two clusters", "dos clústeres"},
     kLinksLost{"{0} {0:connection is|connections are} lost",
                "se {0:pierde|pierden} {0} {0:conexión|conexiones}"},
     kInRuns{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};
-constexpr Text kOneNight{
-    "A longer timeout also delays the reaction to a real crash. Test a change against other faults with `review`.",
-    "Un plazo más largo también retrasa la reacción ante una caída real. Pruebe cada cambio frente a otros fallos con `review`."};
+constexpr Text kWouldKeep{"{0} would have kept {1}", "con {0} se habrían conservado {1}"},
+    kAllMembers{"all members", "todos los miembros"},
+    kAllConnections{"all connections", "todas las conexiones"},
+    kWouldHelp{"{0} would have done better: {1}", "{0} habría dado mejor resultado: {1}"},
+    kNoneWouldHelp{"no tested setting would have done better",
+                   "ningún ajuste probado habría dado mejor resultado"},
+    kNoneAlwaysHelps{"no tested setting would have done better in every run",
+                     "ningún ajuste probado habría dado mejor resultado en todas las ejecuciones"},
+    kInThisIncident{"In this incident", "En este incidente"};
+constexpr Text kTryReview{"Test a change against other faults with `review`.",
+                          "Pruebe cada cambio frente a otros fallos con `review`."},
+    kOpenChangedFile{
+        "To test a change against other faults, open the changed settings file alone.",
+        "Para probar un cambio frente a otros fallos, abra solo el archivo de ajustes modificado."};
+constexpr Text kMoreIncidents{
+    "The logs have {0} more {0:incident|incidents}. To replay {0:it|the last one}, {1}.",
+    "Los registros tienen {0} {0:incidente|incidentes} más. Para reproducir {0:ese|el último}, {1}."};
 constexpr Text kOthersHeading{"Other incidents in these logs", "Otros incidentes en estos registros"};
 constexpr Text kPoorFit{"No fault fits these logs well. The closest one is a poor fit: {}.",
                         "Ningún fallo encaja bien con estos registros. El más parecido encaja mal: {}."};
@@ -81,8 +106,8 @@ constexpr Text kKillOrFirewall{
     "Refused or reset connections speak for an ended process. A firewall that rejects packets gives the same lines.",
     "Las conexiones rechazadas o cortadas con un reset apuntan a un proceso terminado. Un cortafuegos que rechaza paquetes da las mismas líneas."};
 constexpr Text kOnlyConnections{
-    "Connections were refused or reset, but no member became unreachable. The timeline lists them.",
-    "Hubo conexiones rechazadas o cortadas con un reset, pero ningún miembro quedó inalcanzable. La cronología las enumera."};
+    "Connections were refused or reset, but no member became unreachable.",
+    "Hubo conexiones rechazadas o cortadas con un reset, pero ningún miembro quedó inalcanzable."};
 constexpr Text kResetAt{"a connection from {0} to {1} is reset at {2}",
                         "un reset corta una conexión de {0} con {1} a las {2}"};
 constexpr Text kWhoResets{"Look for a firewall rule, a proxy or a service mesh on this path.",
@@ -100,13 +125,21 @@ constexpr Text kWritesAt{"{0} writes a line at {2}", "{0} escribe una línea a l
 constexpr Text kAlsoExtra{
     "The run also has {0} {0:event|events} that the logs lack.",
     "La ejecución tiene además {0} {0:evento|eventos} que no {0:figura|figuran} en los registros."};
-constexpr Text kEndedOutside{"--ended {} does not agree with that.", "--ended {} no concuerda con eso."};
+constexpr Text kEndedOutside{"{} does not agree with that.", "{} no concuerda con eso."};
 constexpr Text kSilentKill{
     "Erlang logs nothing if the process of a peer ends. Let your application log each nodedown with its reason.",
     "Erlang no registra nada si termina el proceso de otro nodo. Haga que su aplicación registre cada nodedown con su motivo."};
 constexpr Text kNoAdvice{
-    "No advice: with unchanged settings, most runs do not end as the logs do. Chance may have decided this incident, or --config or --ended is wrong.",
-    "Sin consejo: con los mismos ajustes, la mayoría de las ejecuciones no acaban como los registros. Puede que el azar decidiera este incidente, o que --config o --ended sean incorrectos."};
+    "No advice: with unchanged settings, most runs do not end as the logs do. Chance may have decided this incident. Otherwise check {} and {}.",
+    "Sin consejo: con los mismos ajustes, la mayoría de las ejecuciones no acaban como los registros. Puede que el azar decidiera este incidente. Si no, revise {} y {}."};
+
+/// Whether the only fault that fits is one silent cut between the two sides of the outline, in both
+/// directions.
+bool is_plain_split(const Replay& replay) {
+  if (replay.finding != Finding::fits || replay.outline.sides.size() != 2) return false;
+  const Faults& faults = replay.best()->ties.front().faults;
+  return faults.size() == 1 && faults.front().kind == FaultKind::split && !faults.front().rejects;
+}
 
 /// Whether a refusal speaks for this kill, and its node has no log that would show a firewall.
 bool is_shown_by_refusals(const Fault& fault, const Incident& incident) {
@@ -116,21 +149,44 @@ bool is_shown_by_refusals(const Fault& fault, const Incident& incident) {
          });
 }
 
-const Text& sentence_of(const Contradiction& line) {
+const Text& words_against(const Contradiction& line) {
   if (line.sign != Contradiction::Sign::line)
     return line.sign == Contradiction::Sign::reset ? kResetAt : kRefusesAt;
   return line.peer == kNobody ? kWritesAt : kHearsAt;
 }
 
+/// The worst ending of a row, and the runs that have it. Requires a run.
+std::pair<Outcome, std::size_t> worst_of(const WhatIf& row) { return *row.endings.rbegin(); }
+
+/// The first change with the best worst ending. The unchanged settings, if none is better.
+const WhatIf& best_row(const WhatIfTable& table) {
+  return *std::ranges::min_element(table.rows, {}, [](const WhatIf& row) {
+    return row.endings.empty() ? std::pair(true, Outcome{}) : std::pair(false, worst_of(row).first);
+  });
+}
+
 }  // namespace
 
+std::string ReplayWording::explanation(const Explanation& one) const {
+  return printable(sentence_of(one, replay_.incident, replay_.outline.sides).in(language_));
+}
+
+std::vector<std::pair<std::string, std::string>> ReplayWording::sides() const {
+  std::vector<std::pair<std::string, std::string>> all;
+  for (const logs::Side& side : replay_.outline.sides)
+    all.emplace_back(in(side.name),
+                     printable(logs::nodes_text(side.nodes, replay_.incident.names).in(language_)));
+  return all;
+}
+
 std::string ReplayWording::finding() const {
-  if (replay_.closest) return in(kPoorFit, replay_.closest->text);
+  if (replay_.closest) return in(kPoorFit, explanation(*replay_.closest));
+  if (is_plain_split(replay_)) return in(kCutSplit, spans_text(replay_.best()->ties.front().faults.front()));
   if (replay_.shortfall == Shortfall::calm_but_incomplete) return in(kCalmButIncomplete);
   if (replay_.shortfall == Shortfall::only_failed_connections) return in(kOnlyConnections);
   if (replay_.finding == Finding::no_fault && replay_.unknown_warnings > 0) return in(kNoKnownFault);
   return in(kFindings[static_cast<std::size_t>(replay_.finding)],
-            replay_.best() == nullptr ? UserText{} : replay_.best()->text);
+            replay_.best() == nullptr ? "" : explanation(*replay_.best()), replay_.names.of(Field::from));
 }
 
 std::string ReplayWording::deciding_log() const {
@@ -138,51 +194,72 @@ std::string ReplayWording::deciding_log() const {
   return node ? in(kLogWouldTell, replay_.incident.names[node->index()]) : in(kNoLogTells);
 }
 
-std::string ReplayWording::end_of(const Span& cut) const {
+std::string ReplayWording::end_of(const Span& cut, bool is_whole) const {
   const double earliest = cut.earliest_end.value_or(cut.start), latest = cut.latest_end.value_or(0) + 1;
   const std::optional<double>& given = replay_.ended;
   const bool is_outside = given && (*given + 1 <= earliest || (cut.latest_end && *given > latest));
+  // The finding has the duration.
+  if (!is_whole && !is_outside) return "";
   return in(cut.latest_end ? kEndedBetween : kEndedAfter, logs::clock_text(earliest),
             logs::clock_text(latest)) +
-         (is_outside ? " " + in(kEndedOutside, logs::clock_text(*given)) : "");
+         (is_outside
+              ? " " + in(kEndedOutside, replay_.names.with_value(Field::ended, logs::clock_text(*given)))
+              : "");
 }
 
-std::vector<std::string> ReplayWording::remarks() const {
-  const Incident& incident = replay_.incident;
+std::string ReplayWording::agreement(const Fit& fit) const {
+  if (fit.is_loose) return in(kOnlySimilar);
+  const std::size_t seen = replay_.incident.seen.size();
+  return in(fit.missed.empty() ? kWholeAgreement : kAgreement, seen - fit.missed.size(), seen,
+            std::max<std::size_t>(replay_.explanations.all.size(), 1));
+}
+
+std::vector<std::string> ReplayWording::hints() const {
   const std::size_t fitting = replay_.explanations.all.size();
   std::vector<std::string> all;
   if (replay_.best() != nullptr) {
     const Faults& faults = replay_.best()->ties.front().faults;
-    const Fit& fit = replay_.best()->ties.front().fit;
     const FaultKind kind = faults.back().kind;
-    const auto cuts = std::ranges::count_if(faults, &Fault::is_cut);
     if (fitting == 1 && (kind == FaultKind::pause || kind == FaultKind::overload))
       all.push_back(in(kWhyPause));
-    if (std::ranges::any_of(faults,
-                            [&](const Fault& fault) { return is_shown_by_refusals(fault, incident); }))
+    if (std::ranges::any_of(
+            faults, [&](const Fault& fault) { return is_shown_by_refusals(fault, replay_.incident); }))
       all.push_back(in(kKillOrFirewall));
     if (fitting == 1 && (kind == FaultKind::reset || faults.back().rejects)) all.push_back(in(kWhoResets));
     if (fitting == 1 && kind == FaultKind::leave) all.push_back(in(kOnlyLeaves));
-    all.push_back(fit.is_loose
-                      ? in(kOnlySimilar)
-                      : in(kAgreement, incident.seen.size() - fit.missed.size(), incident.seen.size(),
-                           std::ranges::count(incident.members, true, &IncidentMember::has_log),
-                           std::max<std::size_t>(fitting, 1), incident.members.size()));
-    if (!fit.extra.empty()) all.push_back(in(kAlsoExtra, fit.extra.size()));
-    if (fitting == 1 && cuts == 1)
-      all.push_back(end_of(std::ranges::find_if(faults, &Fault::is_cut)->spans.back()));
-    if (!incident.is_erlang && cuts > std::ranges::count(faults, true, &Fault::rejects))
-      all.push_back(in(kCutOrLoss));
-    if (incident.is_excerpt || !std::ranges::all_of(incident.members, &IncidentMember::has_log))
-      all.push_back(in(kOnlyAPart));
   }
   if (replay_.finding == Finding::too_little &&
       std::ranges::count(replay_.timeline, logs::kind_key(Kind::cannot_connect), &TimelineRow::kind) > 0)
     all.push_back(in(kSilentKill));
   for (const UserText& gap : replay_.gaps) all.push_back(gap.in(language_));
-  if (replay_.finding == Finding::nothing_fits) all.push_back(in(kTried));
+  if (replay_.finding == Finding::nothing_fits)
+    all.push_back(in(kTried, noted(kTheSettings, Field::config), noted(kTheSize, Field::nodes),
+                     noted(kTheClocks, Field::clock)));
   if (fitting == 0 && replay_.unknown_warnings > 0)
     all.push_back(in(kNotUnderstood, replay_.unknown_warnings, replay_.first_unknown));
+  return all;
+}
+
+std::vector<std::string> ReplayWording::remarks(bool is_whole) const {
+  if (replay_.best() == nullptr) return {};
+  const Incident& incident = replay_.incident;
+  const std::vector<Hypothesis>& ties = replay_.best()->ties;
+  const Faults& faults = ties.front().faults;
+  const Fit& fit = ties.front().fit;
+  const auto cuts = std::ranges::count_if(faults, &Fault::is_cut);
+  const auto is_one_way = [](const Hypothesis& one) { return one.faults.front().kind == FaultKind::one_way; };
+  std::vector<std::string> all{agreement(fit)};
+  if (!fit.extra.empty()) all.push_back(in(kAlsoExtra, fit.extra.size()));
+  if (replay_.finding == Finding::fits && cuts == 1)
+    all.push_back(end_of(std::ranges::find_if(faults, &Fault::is_cut)->spans.back(), is_whole));
+  if (is_plain_split(replay_) && std::ranges::any_of(ties, is_one_way)) all.push_back(in(kOneWayFits));
+  if (!incident.is_erlang && cuts > std::ranges::count(faults, true, &Fault::rejects))
+    all.push_back(in(kCutOrLoss));
+  if (const auto writers = std::ranges::count(incident.members, true, &IncidentMember::has_log);
+      writers < std::ssize(incident.members))
+    all.push_back(in(kFewWriters, writers, incident.members.size()));
+  else if (incident.is_excerpt) all.push_back(in(kOnlyAPart));
+  std::erase(all, "");
   return all;
 }
 
@@ -195,18 +272,27 @@ std::vector<TitledList> ReplayWording::differences() const {
     missed.items.push_back(observation_text(o, incident).in(language_) +
                            (o.event < replay_.places.size() ? " (" + replay_.places[o.event] + ")" : ""));
   for (const Contradiction& line : fit.against)
-    missed.items.push_back(in(sentence_of(line), logs::nodes_text({line.node}, incident.names),
+    missed.items.push_back(in(words_against(line), logs::nodes_text({line.node}, incident.names),
                               logs::nodes_text({line.peer}, incident.names), logs::clock_text(line.time)));
   for (const Observation& o : fit.extra) extra.items.push_back(observation_text(o, incident).in(language_));
   return {missed, extra};
 }
 
+std::string ReplayWording::start_of(const Period& other) const {
+  return (replay_.has_dates ? logs::date_text(other.from) + "T" : "") + logs::clock_text(other.from);
+}
+
 TitledList ReplayWording::other_incidents() const {
   TitledList list{in(kOthersHeading)};
   for (auto other = replay_.others.rbegin(); other != replay_.others.rend(); ++other)
-    list.items.push_back("--from " + (replay_.has_dates ? logs::date_text(other->from) + "T" : "") +
-                         logs::clock_text(other->from));
+    list.items.push_back(replay_.names.with_value(Field::from, start_of(*other)).in(language_));
   return list;
+}
+
+std::string ReplayWording::last_other_incident() const {
+  if (replay_.others.empty()) return "";
+  return in(kMoreIncidents, replay_.others.size(),
+            replay_.names.instruction(Field::from, start_of(replay_.others.back())));
 }
 
 std::string ReplayWording::condition(const WhatIfTable& table) const {
@@ -218,6 +304,33 @@ std::string ReplayWording::condition(const WhatIfTable& table) const {
             : may_be_crash                                    ? kIfNoCrash
                                                               : kIfEnded,
             logs::clock_text(table.ended));
+}
+
+std::string ReplayWording::review_hint() const {
+  return in(replay_.names.is_command_line() ? kTryReview : kOpenChangedFile);
+}
+
+std::string ReplayWording::best_settings() const {
+  std::vector<std::string> sentences, prices;
+  for (const WhatIfTable& table : replay_.what_if) {
+    const WhatIf &own = table.rows.front(), &best = best_row(table);
+    if (own.endings.empty() || worst_of(own).first == Outcome{}) continue;
+    const bool helps_sometimes = std::ranges::any_of(table.rows, [&](const WhatIf& row) {
+      return !row.endings.empty() && row.endings.begin()->first < own.endings.begin()->first;
+    });
+    std::string clause = in(helps_sometimes ? kNoneAlwaysHelps : kNoneWouldHelp);
+    if (&best != &own)
+      clause = worst_of(best).first == Outcome{}
+                   ? in(kWouldKeep, best.change, replay_.incident.is_erlang ? kAllConnections : kAllMembers)
+                   : in(kWouldHelp, best.change, ending(worst_of(best).first));
+    const std::string when = condition(table);
+    sentences.push_back(fmt::format("{}, {}.", when.empty() ? in(kInThisIncident) : when, clause));
+    if (&best != &own && std::ranges::count(prices, in(best.price)) == 0) prices.push_back(in(best.price));
+  }
+  if (!prices.empty()) prices.push_back(review_hint());
+  if (!sentences.empty() || replay_.withholds_advice) sentences.insert(sentences.begin(), before_tables());
+  sentences.insert(sentences.end(), prices.begin(), prices.end());
+  return advice::as_paragraph(sentences);
 }
 
 std::string ReplayWording::change(const WhatIf& row) const {
@@ -247,7 +360,13 @@ std::vector<std::string> ReplayWording::endings(const WhatIf& row) const {
 }
 
 std::string ReplayWording::before_tables() const {
-  return replay_.withholds_advice ? in(kNoAdvice) : replay_.what_if.size() > 1 ? in(kEndOpen) : "";
+  if (replay_.withholds_advice)
+    return in(kNoAdvice, noted(kTheSettings, Field::config), noted(kTheEnd, Field::ended));
+  const bool guesses_end =
+      !replay_.ended && std::ranges::any_of(replay_.what_if, [](const WhatIfTable& table) {
+        return table.condition != WhatIfTable::Condition::none;
+      });
+  return guesses_end ? replay_.names.sentence(say(kEndOpen), Field::ended).in(language_) : "";
 }
 
 std::vector<std::string> ReplayWording::after_tables() const {
@@ -259,7 +378,7 @@ std::vector<std::string> ReplayWording::after_tables() const {
   if (has_counts && (replay_.explanations.all.size() > 1 || replay_.best()->ties.size() > 1))
     all.push_back(in(kRunsShared));
   if (!replay_.incident.is_erlang) all.push_back(in(kLeaseReached));
-  all.push_back(in(kOneNight));
+  all.push_back(review_hint());
   return all;
 }
 

@@ -10,7 +10,7 @@
 namespace netsplit::incident {
 
 inline constexpr Text kTimelineHeading{"Timeline", "Cronología"}, kInferred{"(inferred)", "(deducido)"},
-    kMoreRows{"… {} more (--details)", "… {} más (--details)"};
+    kMoreRows{"… {} more", "… {} más"};
 inline constexpr Text kWhatIfHeading{"The same faults with other settings",
                                      "Los mismos fallos con otros ajustes"};
 
@@ -29,25 +29,41 @@ class ReplayWording {
     return printable(format(language_, text, arguments...));
   }
 
+  /// The first sentence: what failed. It names the sides of the outline.
   std::string finding() const;
+  /// An explanation, with those sides.
+  std::string explanation(const Explanation& one) const;
+  /// Each side with its members.
+  std::vector<std::pair<std::string, std::string>> sides() const;
   /// Which log would decide between the explanations.
   std::string deciding_log() const;
+  /// Where to look for the cause. Without an explanation: what the logs lack.
+  std::vector<std::string> hints() const;
   /// How well the best explanation fits, and what remains open.
-  std::vector<std::string> remarks() const;
+  std::vector<std::string> remarks(bool is_whole) const;
+  /// The best other setting under each condition, and its price. May be empty.
+  std::string best_settings() const;
   /// Where the best run and the logs differ.
   std::vector<TitledList> differences() const;
   TitledList other_incidents() const;
+  /// The same as a sentence. Empty if there is none.
+  std::string last_other_incident() const;
 
-  /// "If it lasted:". Empty for a table without a condition.
+  /// "If it lasted". Empty for a table without a condition.
   std::string condition(const WhatIfTable& table) const;
   std::string change(const WhatIf& row) const;
   std::vector<std::string> endings(const WhatIf& row) const;
-  /// The paragraph before the tables, which may be empty, and those after them.
-  std::string before_tables() const;
+  /// The paragraphs below the tables.
   std::vector<std::string> after_tables() const;
 
  private:
-  std::string end_of(const Span& cut) const;
+  std::string end_of(const Span& cut, bool is_whole) const;
+  std::string agreement(const Fit& fit) const;
+  std::string start_of(const Period& other) const;
+  /// Says why there is no table, or that the end is unknown. May be empty.
+  std::string before_tables() const;
+  std::string review_hint() const;
+  UserText noted(const Text& text, Field field) const { return replay_.names.noted(say(text), field); }
   std::string ending(const Outcome& outcome) const;
 
   const Replay& replay_;

@@ -154,20 +154,16 @@ std::vector<ShownRun> Inquiry::runs(Language language) const {
       all.push_back({.says = one.text.in(language), .tree = one.scenario});
     return all;
   }
-  const advice::Page page = advice_page({language});
   if (review_) {
     for (const review::Risk& risk : review_->risks)
-      all.push_back({risk.harm.in(language) + ": " + risk.title.in(language),
-                     risk.scenario,
-                     risk.overrides,
-                     {},
-                     !risk.is_hunted && !page.matrix.empty()});
+      all.push_back({risk.says.in(language), risk.scenario, risk.overrides, {}, !risk.is_hunted});
     return all;
   }
+  const advice::Page page = advice_page({language});
   for (const advice::Page::MatrixGroup& group : page.matrix)
     for (const advice::Page::MatrixRow& row : group.rows)
       if (const advice::Page::MatrixCell& own = row.cells.front(); own.rank >= advice::Rank::degraded)
-        all.push_back({own.ending + ": " + row.title, own.scenario, own.overrides, {}, true});
+        all.push_back({row.title + ": " + own.ending, own.scenario, own.overrides, {}, true});
   return all;
 }
 

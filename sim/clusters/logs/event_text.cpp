@@ -129,7 +129,14 @@ constexpr Text kSomeNode{"an unnamed node", "un nodo sin identificar"},
 
 std::string_view kind_key(Kind kind) { return kKindWords[static_cast<std::size_t>(kind)].key; }
 
-UserText nodes_text(NodeSet nodes, const std::vector<std::string>& names) {
+std::size_t grammatical_number(const NodeSet& nodes, const Sides& sides) {
+  const auto side = std::ranges::find(sides, nodes, &Side::nodes);
+  return side == sides.end() || side->is_plural ? nodes.size() : 1;
+}
+
+UserText nodes_text(NodeSet nodes, const std::vector<std::string>& names, const Sides& sides) {
+  if (const auto side = std::ranges::find(sides, nodes, &Side::nodes); side != sides.end())
+    return say(side->name);
   constexpr std::size_t kMostNamed = 6;
   std::ranges::sort(nodes, {}, [&](NodeId n) {
     return n == kNobody ? std::string_view("~") : std::string_view(names[n.index()]);
@@ -150,13 +157,15 @@ UserText span_text(double seconds) {
                                                               : 1000 * std::llround(seconds)});
 }
 
-UserText event_text(const Event& event, const NodeSet& writers, const std::vector<std::string>& names) {
-  UserText peers = nodes_text(event.peers, names);
+UserText event_text(const Event& event, const NodeSet& writers, const std::vector<std::string>& names,
+                    const Sides& sides) {
+  UserText peers = nodes_text(event.peers, names, sides);
   if (event.kind == Kind::decision && event.peers.empty()) peers = say(kNoNode);
   if (event.kind != Kind::decision && writers.size() == 1 && event.peers == writers) peers.en = "itself";
-  UserText text = say(kKindWords[static_cast<std::size_t>(event.kind)].sentence, nodes_text(writers, names),
-                      writers.size(), peers, event.seconds > 0 ? span_text(event.seconds) : say(kUnknownSpan),
-                      event.peers.size(),
+  UserText text = say(kKindWords[static_cast<std::size_t>(event.kind)].sentence,
+                      nodes_text(writers, names, sides), grammatical_number(writers, sides), peers,
+                      event.seconds > 0 ? span_text(event.seconds) : say(kUnknownSpan),
+                      grammatical_number(event.peers, sides),
                       event.decision ? kDecisionsSaid[static_cast<std::size_t>(*event.decision)] : kToDown);
   if (event.decision == Decision::down_self_quarantined_by_remote)
     return say(kDownsItself, nodes_text(event.peers, names));
@@ -165,8 +174,8 @@ UserText event_text(const Event& event, const NodeSet& writers, const std::vecto
   NodeSet subjects;
   for (const auto& record : event.records) insert(subjects, record.second);
   return event.records.size() == 1 ? say(kCannotReach, text, nodes_text({event.records.front().first}, names),
-                                         nodes_text(subjects, names))
-                                   : say(kUnreachableAre, text, nodes_text(subjects, names));
+                                         nodes_text(subjects, names, sides))
+                                   : say(kUnreachableAre, text, nodes_text(subjects, names, sides));
 }
 
 }  // namespace netsplit::logs

@@ -12,11 +12,23 @@ namespace netsplit::logs {
 /// The name in JSON: "ignores-gossip".
 std::string_view kind_key(Kind kind);
 
-/// "a, b and c". `names` is indexed by NodeId.
-UserText nodes_text(NodeSet nodes, const std::vector<std::string>& names);
+/// A set of nodes that sentences call by one name.
+struct Side {
+  NodeSet nodes;
+  /// "the smaller side"
+  Text name;
+  bool is_plural = false;
+};
+using Sides = std::vector<Side>;
+
+/// "a, b and c", or the name of the side that has exactly these nodes. `names` is indexed by NodeId.
+UserText nodes_text(NodeSet nodes, const std::vector<std::string>& names, const Sides& sides = {});
+/// The number that a verb after nodes_text() agrees with.
+std::size_t grammatical_number(const NodeSet& nodes, const Sides& sides);
 
 /// "a and b mark c as unreachable". `writers` have all logged this event.
-UserText event_text(const Event& event, const NodeSet& writers, const std::vector<std::string>& names);
+UserText event_text(const Event& event, const NodeSet& writers, const std::vector<std::string>& names,
+                    const Sides& sides = {});
 
 /// "27 s", or "2.5 s" below ten seconds.
 UserText span_text(double seconds);

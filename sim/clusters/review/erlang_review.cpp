@@ -1,5 +1,7 @@
 // Runs the catalogue of Erlang with the user's settings. Erlang has no resolver, so there is no verdict.
 
+#include <algorithm>
+
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/review/examination.hpp"
@@ -32,9 +34,10 @@ Review erlang_concluded(Review review, const std::shared_ptr<Examination>& exami
   describe_runs(*examination, review);
   review.finding = settings.product.family == config::Family::rabbitmq ? Finding::rabbitmq : Finding::erlang;
   const config::Parameters& own = settings.parameters;
-  review.facts.push_back(say(
+  review.remarks.push_back(say(
       own == config::with_value(own, config::kPreventOverlap, "false") ? kOverlapsStay : kOverlapsPrevented));
-  if (settings.has_libcluster) review.facts.insert(review.facts.begin(), say(kWithoutLibcluster));
+  if (settings.has_libcluster) review.remarks.insert(review.remarks.begin(), say(kWithoutLibcluster));
+  std::ranges::copy(review.remarks, std::back_inserter(review.facts));
   review.assumed = settings.assumed;
   review.assumed.push_back(say(kIdleMesh));
   review.assumed.push_back(advice.study.names.sentence(

@@ -26,6 +26,9 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
   Risk risk{about.name, about.title,
             in_both(advice, [&](const advice::Wording& words) { return words.ending(*cell.worst); }),
             cell.share};
+  risk.says = in_both(advice, [&](const advice::Wording& words) {
+    return advice::as_sentences({words.condition(found.fault) + ", " + words.consequence(cell)});
+  });
   risk.is_unsafe = advice::counts_as_unsafe(advice, 0, found.fault);
   risk.is_usual = advice::is_usual(advice, 0, found.fault) && !risk.is_unsafe;
   risk.runs = cell.runs;
@@ -58,8 +61,7 @@ bool run_on_threads(advice::Search& search, const ReviewOptions& options, std::u
 }
 
 /// A review that has left out a deciding key gives no pass.
-Review closed(Review review, UserText scope, const config::FieldNames& names) {
-  review.names = names;
+Review closed(Review review, UserText scope) {
   review.scope = std::move(scope);
   if (review.settings.unread.empty()) return review;
   review.fails_strictly = true;
@@ -149,8 +151,7 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
                                            : begin_akka_review;
   const PendingReview pending =
       begin(std::move(settings), advice::campaign_for(request, cluster, {}), registry, options);
-  return {pending.search,
-          [finish = pending.finish, scope, names = request.names] { return closed(finish(), scope, names); }};
+  return {pending.search, [finish = pending.finish, scope] { return closed(finish(), scope); }};
 }
 
 }  // namespace netsplit::review

@@ -23,41 +23,39 @@ constexpr std::string_view kReviewFindings[] = {
     "two-clusters", "two-singletons",          "still-split", "writes-lost", "warning",
     "no-resolver",  "single-point-of-failure", "safe",        "erlang",      "rabbitmq",
     "not-read",     "not-understood"};
-constexpr Text kErlangVerdict{
-    "Erlang has no resolver: after a partition, both sides continue. Your application must handle that.",
-    "Erlang no tiene resolutor: tras una partición siguen los dos lados. Su aplicación debe ocuparse de ello."};
 constexpr Text kRabbitVerdict{
     "netsplit does not model how RabbitMQ handles partitions. This review covers only Erlang's connections.",
     "netsplit no modela cómo trata RabbitMQ las particiones. Esta revisión solo cubre las conexiones de Erlang."};
 constexpr Text kNotReadVerdict{"Not checked: netsplit did not read the settings that govern your cluster.",
                                "Sin comprobar: netsplit no ha leído los ajustes que rigen su clúster."};
 constexpr Text kNeedsUpgrade{
-    "{} does not include the resolver, so the change below needs version {} or later. ",
-    "{} no incluye el resolutor, así que el cambio de abajo necesita la versión {} o una posterior. "};
-constexpr Text kHuntDetails{"The hunt tries random cuts. --details prints these as a command.",
-                            "La búsqueda prueba cortes al azar. --details imprime estos como una orden."},
-    kAlsoMissed{" The settings also miss your goal: {}.", " Los ajustes tampoco cumplen su objetivo: {}."};
-constexpr Text kHuntVerdict{"Your settings can give {}: {}.", "Sus ajustes pueden dar {}: {}."},
-    kBesideHunt{" Other faults give {}.", " Otros fallos producen {}."};
+    "{} does not include the resolver, so the change below needs version {} or later.",
+    "{} no incluye el resolutor, así que el cambio de abajo necesita la versión {} o una posterior."};
 constexpr Text kNoVerdict{
-    "No verdict on these files: netsplit does not understand {0} {0:key|keys} that can change the result: {1}. ",
-    "No hay veredicto sobre estos archivos: netsplit no entiende {0} {0:clave que puede|claves que pueden} cambiar el resultado: {1}. "},
+    "No verdict on these files: netsplit does not understand {0} {0:key|keys} that can change the result.",
+    "No hay veredicto sobre estos archivos: netsplit no entiende {0} {0:clave que puede|claves que pueden} cambiar el resultado."},
     kOnlyPart{
-        "No verdict on these files: netsplit lacks settings that can change the result. ",
-        "No hay veredicto sobre estos archivos: a netsplit le faltan ajustes que pueden cambiar el resultado. "},
-    kWithOtherKeys{"The rest of this answer leaves {0:it|them} out. ",
-                   "El resto de esta respuesta no {0:la|las} tiene en cuenta. "},
-    kOfWrapper{"If these files belong to a chart, an operator or a template, {}. ",
-               "Si estos archivos son de un chart, un operador o una plantilla, {}. "};
-constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"},
-    kChangeKeys{"Add or change {0} {0:key|keys}{1}", "Añada o cambie {0} {0:clave|claves}{1}"},
-    kNoneFound{"nothing found", "sin remedio conocido"};
-constexpr Text kReadKeys{"Read: {0} {0:key|keys} from {1}.", "Leído: {0} {0:clave|claves} de {1}."},
-    kIdleKeys{" Without effect: {}.", " Sin efecto: {}."},
-    kUnmodelledKeys{" Not modelled: {}.", " Sin modelar: {}."}, kAndMore{"{} and {} more", "{} y {} más"},
+        "No verdict on these files: netsplit lacks settings that can change the result.",
+        "No hay veredicto sobre estos archivos: a netsplit le faltan ajustes que pueden cambiar el resultado."},
+    kUnreadKey{"{} ({})", "{} ({})"},
+    kMoreUnread{"It does not understand {0} more {0:key|keys} either",
+                "Tampoco entiende {0} {0:clave|claves} más"},
+    kWithOtherKeys{"The rest of this answer leaves {0:that key|those keys} out.",
+                   "El resto de esta respuesta no tiene en cuenta {0:esa clave|esas claves}."},
+    kOfWrapper{"If these files belong to a chart, an operator or a template, {}.",
+               "Si estos archivos son de un chart, un operador o una plantilla, {}."};
+constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"};
+constexpr Text kChangeLines{"Change {}", "Cambie {}"},
+    kChangeAndAdd{"Change {}, and add the other keys", "Cambie {} y añada las demás claves"},
+    kAddLines{"Add these lines at the end of your settings", "Añada estas líneas al final de sus ajustes"},
+    kChangeLive{"Change these settings with the steps below", "Cambie estos ajustes con los pasos de abajo"},
+    kLinesOfFile{"{0}, {1:line|lines} {2}", "{0}, {1:línea|líneas} {2}"}, kAndLastOf{"{} and {}", "{} y {}"};
+constexpr Text kReadKeys{"netsplit read {0} {0:key|keys} from {1}.",
+                         "netsplit ha leído {0} {0:clave|claves} de {1}."},
+    kIdleKeys{" {0:This key has|These keys have} no effect: {1}.",
+              " {0:Esta clave no tiene|Estas claves no tienen} efecto: {1}."},
+    kUnmodelledKeys{" It does not model {1}.", " No modela {1}."}, kAndMore{"{} and {} more", "{} y {} más"},
     kStrictFails{" With --strict, the exit code is 1.", " Con --strict, el código de salida es 1."};
-constexpr Text kTestedSize{"Tested: {}. More: --details, --out DIR",
-                           "Probado: {}. Más: --details, --out DIR"};
 constexpr Text kMayDiffer{
     "The files gave warnings, so your real cluster may behave differently.",
     "Los archivos han dado avisos, así que su clúster real puede comportarse de otro modo."};
@@ -68,9 +66,10 @@ constexpr Text kUnsafeHeading{"Risks that fail the safety test",
                               "Riesgos que no superan la prueba de seguridad"},
     kOwnHeading{"Risks of these settings", "Riesgos de estos ajustes"},
     kUsualHeading{"Risks that the defaults have too", "Riesgos que también tienen los valores por defecto"};
-constexpr Text kRemovedBy{"Removed by: {}. Price: {}.", "Se evita con: {}. Precio: {}."},
+constexpr Text kRemovedBy{"{} removes this. {}", "Se evita con {}. {}"},
     kNotRemoved{"No tested change removes this.", "Ningún cambio probado lo evita."},
-    kInCases{"{} ({} in {})", "{} ({} de {})"};
+    kInCases{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};
+constexpr Text kAllSplits{"In all, your settings can give {}.", "En total, sus ajustes pueden producir {}."};
 constexpr Text kRestartsHeading{"Restarts", "Reinicios"};
 constexpr Text kHuntEffort{", and {} more with random cuts", ", y {} más con cortes al azar"};
 constexpr Text kEffortOf{"{} runs{}.", "{} ejecuciones{}."};
@@ -145,21 +144,35 @@ advice::Page::Fix remedy_fix(const config::Parameters& to, const config::Setting
   return fix_to(to, from, format(language, advice::kToApply, config::changes_text(to, from)), language);
 }
 
-advice::Page::Fix fix_of(const Review& review, Language language) {
-  if (!review.fix) return {};
-  const std::vector<config::Change> changes = config::changes_to(*review.fix, review.settings);
-  std::vector<std::string> places;
-  // A running Patroni ignores an edit of bootstrap.dcs.
-  const bool edits_files = review.settings.product.family != config::Family::patroni;
-  for (const config::KeyNote& note : review.settings.read)
-    if (const std::string place = config::place_text(note.origin);
-        edits_files && std::ranges::count(changes, note.key, &config::Change::key) > 0 &&
-        std::ranges::count(places, place) == 0)
-      places.push_back(place);
-  return fix_to(*review.fix, review.settings,
-                format(language, kChangeKeys, changes.size(),
-                       places.empty() ? "" : " (" + first_two(places, language) + ")"),
-                language);
+/// "application.conf, lines 6 and 8", or "a.conf:6, b.conf:2". Requires a place.
+std::string places_text(const std::vector<config::Origin>& places, Language language) {
+  const std::string& file = places.front().file;
+  const bool is_one_file = std::ranges::count(places, file, &config::Origin::file) == std::ssize(places);
+  std::vector<std::string> parts;
+  for (const config::Origin& place : places)
+    if (const std::string part = is_one_file ? fmt::to_string(place.line) : config::place_text(place);
+        std::ranges::count(parts, part) == 0)
+      parts.push_back(part);
+  const std::string all_but_last = fmt::to_string(fmt::join(parts.begin(), std::prev(parts.end()), ", "));
+  const std::string list =
+      parts.size() == 1 ? parts.back() : format(language, kAndLastOf, all_but_last, parts.back());
+  return is_one_file ? format(language, kLinesOfFile, config::place_text({file}), parts.size(), list) : list;
+}
+
+/// Its heading says where the keys stand.
+advice::Page::Fix main_fix(const config::Parameters& to, const config::Settings& from, Language language) {
+  const std::vector<config::Change> changes = config::changes_to(to, from);
+  std::vector<config::Origin> places;
+  for (const config::KeyNote& note : from.read)
+    if (std::ranges::count(changes, note.key, &config::Change::key) > 0) places.push_back(note.origin);
+  std::string heading = format(language, kAddLines);
+  // An edit of the file alone does not reach a running database, and can harm it.
+  if (config::procedure_for(changes, from.product).rollout == config::Rollout::live)
+    heading = format(language, kChangeLive);
+  else if (!places.empty())
+    heading = format(language, places.size() < changes.size() ? kChangeAndAdd : kChangeLines,
+                     places_text(places, language));
+  return fix_to(to, from, heading, language);
 }
 
 /// Adds the remedies of the user's own settings, unless the page has their lines already.
@@ -167,65 +180,46 @@ void add_remedy_fixes(const Review& review, advice::Page& page) {
   for (const Risk& risk : review.risks) {
     if (!risk.remedy) continue;
     advice::Page::Fix fix = remedy_fix(*risk.remedy, review.settings, page.language);
-    // Erlang's settings never fail the review, so the first remedy of their own risks takes the place of a
-    // fix.
-    if (!has_verdict(review) && page.fix.lines.empty() && !risk.is_usual) page.fix = fix;
-    if (fix.lines != page.fix.lines &&
-        std::ranges::count(page.remedy_fixes, fix.lines, &advice::Page::Fix::lines) == 0)
+    if (fix.lines == page.fix.lines) page.fix = main_fix(*risk.remedy, review.settings, page.language);
+    else if (std::ranges::count(page.remedy_fixes, fix.lines, &advice::Page::Fix::lines) == 0)
       page.remedy_fixes.push_back(std::move(fix));
   }
 }
 
-/// Puts the keys that were not understood before the verdict, and their reasons before the lead.
-void add_unread(const config::Settings& settings, advice::Page& page) {
-  constexpr std::size_t kMostReasons = 2;
-  const Language language = page.language;
-  std::vector<std::string> keys;
-  std::string reasons;
-  const auto reason = [&](const std::string& about, const config::KeyNote& note) {
-    const std::string remark = note.remark.in(language);
-    return fmt::format("{}: {}{} ", about, remark, remark.ends_with('?') ? "" : ".");
-  };
+/// Puts another verdict on top. The former one follows these paragraphs.
+void qualify_verdict(const std::string& verdict, std::vector<std::string> leads, const std::string& link,
+                     advice::Page& page) {
+  if (!link.empty()) leads.push_back(link);
+  leads.push_back(page.verdict_text());
+  page.verdict = {{verdict}};
+  page.leads.insert(page.leads.begin(), leads.begin(), leads.end());
+}
+
+void add_unread(const config::Settings& settings, const config::FieldNames& names, advice::Page& page) {
+  constexpr std::size_t kMostReasons = 3;
   if (settings.unread.empty()) return;
+  const Language language = page.language;
+  std::size_t keys = 0;
+  std::vector<std::string> reasons;
   for (const config::KeyNote& note : settings.unread) {
-    const std::string place = config::place_text(note.origin);
-    if (note.key == config::kWholeFile) {
-      reasons += reason(place, note);
-      continue;
-    }
-    keys.push_back(fmt::format("{} ({})", note.key, place));
-    if (keys.size() <= kMostReasons) reasons += reason(note.key, note);
+    const bool is_key = note.key != config::kWholeFile;
+    if (is_key && ++keys > kMostReasons) continue;
+    const std::string place = config::place_text(note.origin), remark = note.remark.in(language);
+    reasons.push_back(fmt::format("{}: {}{}", is_key ? format(language, kUnreadKey, note.key, place) : place,
+                                  remark, remark.ends_with('?') ? "" : "."));
   }
-  page.verdict.insert(page.verdict.begin(),
-                      {keys.empty() ? format(language, kOnlyPart)
-                                    : format(language, kNoVerdict, keys.size(), first_two(keys, language)) +
-                                          format(language, kWithOtherKeys, keys.size())});
-  if (keys.size() > kMostReasons && settings.product.is_database())
-    reasons += format(language, kOfWrapper, config::live_settings_hint(settings.product.family));
-  page.lead.insert(0, reasons);
+  if (keys > kMostReasons)
+    reasons.push_back(advice::as_paragraph(
+        {names.sentence(say(kMoreUnread, keys - kMostReasons), config::Field::details).in(language),
+         settings.product.is_database()
+             ? format(language, kOfWrapper, config::live_settings_hint(settings.product.family))
+             : ""}));
+  qualify_verdict(format(language, keys == 0 ? kOnlyPart : kNoVerdict, keys), reasons,
+                  keys == 0 ? "" : format(language, kWithOtherKeys, keys), page);
 }
 
 std::string with_count(const std::string& text, const Risk& risk, Language language) {
   return risk.harmed < risk.runs ? format(language, kInCases, text, risk.harmed, risk.runs) : text;
-}
-
-advice::Page erlang_page(const Review& review, const std::string& program, Language language) {
-  advice::Page page{language};
-  page.verdict.push_back(
-      {format(language, review.finding == Finding::rabbitmq ? kRabbitVerdict : kErlangVerdict)});
-  page.summary = fmt::to_string(fmt::join(config::texts_in(review.facts, language), " "));
-  for (const Risk& risk : review.risks) {
-    page.dangers.push_back({advice::Rank::degraded, with_count(risk.harm.in(language), risk, language),
-                            risk.title.in(language), format(language, kNoneFound)});
-    if (page.watch.empty() && !risk.is_usual) page.watch = watch_command(risk, program);
-    if (!risk.remedy) continue;
-    const std::string name = page.dangers.back().remedy = config::changes_text(*risk.remedy, review.settings);
-    if (page.remedies.empty() || page.remedies.back().name != name)
-      page.remedies.push_back({name, risk.price.in(language)});
-    page.dangers.back().price = page.remedies.size() - 1;
-  }
-  page.closing.push_back(format(language, kTestedSize, review.cluster));
-  return page;
 }
 
 advice::Page examined_page(const Review& review, const std::string& program, Language language) {
@@ -234,28 +228,22 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
     return remedy_fix(advice::subject_of(examination.advice.study.system).parameters(settings),
                       review.settings, language);
   };
-  advice::Page page = advice::page_of(examination.advice, examination.prepared, program, language,
-                                      {fix_to_row, !review.settings.unread.empty()});
-  page.fix = fix_of(review, language);
-  for (const Risk& risk : review.risks) {
-    if (!risk.is_hunted) continue;
-    if (!review.fix)
-      page.dangers.insert(page.dangers.begin(), {advice::Rank::unsafe, risk.harm.in(language),
-                                                 risk.title.in(language), format(language, kNoneFound)});
-    if (!risk.is_unsafe) continue;
-    const advice::Wording words(examination.advice, language);
-    const std::string missed = words.missed(0), others = words.split_brains(0);
-    page.verdict = {{format(language, kHuntVerdict, risk.harm, risk.title) +
-                     (others.empty() ? "" : format(language, kBesideHunt, others))}};
-    page.lead =
-        format(language, kHuntDetails) + (missed.empty() ? "" : format(language, kAlsoMissed, missed));
-    page.watch = watch_command(risk, program);
-  }
+  const auto hunted =
+      std::ranges::find_if(review.risks, [](const Risk& risk) { return risk.is_hunted && risk.is_unsafe; });
+  const bool has_cuts = hunted != review.risks.end();
+  advice::Page page =
+      advice::page_of(examination.advice, examination.prepared, program, language,
+                      {fix_to_row, !review.settings.unread.empty(), has_cuts ? hunted->title : UserText{}});
+  if (has_cuts) page.watch = watch_command(*hunted, program);
+  if (review.fix) page.fix = main_fix(*review.fix, review.settings, language);
   if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
+  if (review.finding == Finding::rabbitmq) page.verdict = {{format(language, kRabbitVerdict)}};
   if (const config::Product& product = review.settings.product;
       review.fix && !product.has_resolver() && !review.settings.parameters.has_resolver())
-    page.lead.insert(0, format(language, kNeedsUpgrade, product.name(),
-                               product.family == config::Family::akka ? "2.6.6" : "1.4"));
+    page.leads.push_back(format(language, kNeedsUpgrade, product.name(),
+                                product.family == config::Family::akka ? "2.6.6" : "1.4"));
+  for (const UserText& remark : review.remarks)
+    page.summary = advice::as_paragraph({page.summary, remark.in(language)});
   return page;
 }
 
@@ -307,13 +295,13 @@ std::string review_text(const Review& review, const std::string& program, bool h
 
 advice::Page page_of(const Review& review, const std::string& program, Language language) {
   const config::Settings& settings = review.settings;
-  advice::Page page = (has_verdict(review) ? examined_page : erlang_page)(review, program, language);
+  advice::Page page = examined_page(review, program, language);
   add_remedy_fixes(review, page);
-  add_unread(settings, page);
+  if (!settings.warnings.empty() && settings.unread.empty())
+    page.leads.push_back(format(language, kMayDiffer));
+  if (settings.read.empty()) page.leads.push_back(format(language, kNothingRead));
+  add_unread(settings, review.examination->advice.study.names, page);
   if (!review.scope.empty()) page.verdict.insert(page.verdict.begin(), {review.scope.in(language)});
-  if (!page.lead.empty() && page.lead.back() != ' ') page.lead += ' ';
-  if (!settings.warnings.empty() && settings.unread.empty()) page.lead += format(language, kMayDiffer) + " ";
-  if (settings.read.empty()) page.lead += format(language, kNothingRead);
   std::vector<std::string> files;
   files.reserve(settings.files.size());
   for (const config::FileNote& file : settings.files)
@@ -325,7 +313,7 @@ advice::Page page_of(const Review& review, const std::string& program, Language 
        {std::pair(kIdleKeys, &settings.no_effect), std::pair(kUnmodelledKeys, &settings.not_modelled)}) {
     std::vector<std::string> keys;
     for (const config::KeyNote& note : *notes) keys.push_back(shorten(note.key, kPageWidth - 2));
-    if (!keys.empty()) read += format(language, text, first_two(keys, language));
+    if (!keys.empty()) read += format(language, text, keys.size(), first_two(keys, language));
   }
   if (review.fails_strictly && review.is_safe()) read += format(language, kStrictFails);
   page.closing.insert(page.closing.begin(), read);
@@ -345,6 +333,7 @@ Json review_json(const Review& review, const std::string& program, Language lang
         {{"fault", risk.fault},
          {"title", risk.title.in(language)},
          {"harm", risk.harm.in(language)},
+         {"says", risk.says.in(language)},
          {"share", std::round(risk.share * 1e4) / 1e4},
          {"unsafe", risk.is_unsafe},
          {"also-with-defaults", risk.is_usual},
@@ -360,11 +349,15 @@ Json review_json(const Review& review, const std::string& program, Language lang
          {"set", risk.overrides.sets}});
   const Examination& examined = *review.examination;
   const advice::Page page = page_of(review, program, language);
+  std::vector<std::string> answer = page.leads;
+  answer.insert(answer.begin(), page.verdict_text());
+  if (const std::string splits = advice::Wording(examined.advice, language).split_brains(0); !splits.empty())
+    answer.push_back(format(language, kAllSplits, splits));
   return {{"format", 1},
           {"safe", review.finding > Finding::safe ? Json() : Json(review.is_safe())},
           {"passes-strict", review.is_safe() && !review.fails_strictly},
           {"finding", kReviewFindings[static_cast<std::size_t>(review.finding)]},
-          {"answer", page.verdict_text()},
+          {"answer", advice::as_paragraph(answer)},
           {"cluster", review.cluster.in(language)},
           {"facts", config::texts_in(review.facts, language)},
           {"fix", lines_to(review.fix, review.settings)},

@@ -36,6 +36,8 @@ struct Risk {
   UserText price{};
   /// The hunt has found it, and not the catalogue.
   bool is_hunted = false;
+  /// The fault and the harm as a sentence.
+  UserText says{};
 };
 
 enum class Finding : std::uint8_t {
@@ -80,7 +82,8 @@ struct Review {
   bool fails_strictly = false;
   /// The part of the cluster that the review covers, if that is not all of it. Otherwise empty.
   UserText scope{};
-  config::FieldNames names{};
+  /// The facts that no run shows. The page has them after its summary.
+  std::vector<UserText> remarks{};
 
   bool is_safe() const { return finding > Finding::warned; }
 };

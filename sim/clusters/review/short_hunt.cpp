@@ -11,9 +11,11 @@
 namespace netsplit::review {
 namespace {
 
-constexpr Text kHuntedCut{"a cut of {}", "un corte de {}"},
-    kHuntedCuts{"{} cuts that begin within {}", "{} cortes que empiezan en {}"};
+constexpr Text kHuntedCut{"a cut lasts {}", "un corte dura {}"},
+    kHuntedCuts{"{} network cuts begin within {}", "empiezan {} cortes de red en {}"};
 constexpr Text kHuntedHarm{"two clusters", "dos clústeres"};
+constexpr Text kHuntedRisk{"If {}, the cluster can split into two clusters.",
+                           "Si {}, el clúster puede dividirse en dos clústeres."};
 constexpr std::uint64_t kConfirmingSeeds = 20;
 
 /// Returns the cuts with `extra` more time after each of the moments. Requires that no gap becomes negative.
@@ -45,7 +47,7 @@ std::vector<hunt::Candidate> retimings(const hunt::Candidate& cuts, Duration ext
   return all;
 }
 
-/// Says when the cuts must happen.
+/// A clause that says when the cuts must happen.
 UserText title_of(const hunt::Candidate& cuts) {
   std::vector<Duration> starts;
   Duration longest{0};
@@ -169,6 +171,7 @@ void add_hunt(const advice::Campaign& campaign, const config::Parameters& defaul
   if (!cuts) return;
   Risk risk{"hunt", title_of(*cuts), say(kHuntedHarm), search.share(*cuts, own)};
   risk.is_hunted = true;
+  risk.says = say(kHuntedRisk, risk.title);
   risk.runs = kConfirmingSeeds;
   risk.harmed = static_cast<std::size_t>(std::lround(risk.share * kConfirmingSeeds));
   // Another timeout may only move the bad moment, so settings also get retimed cuts and a hunt of their own.

@@ -98,7 +98,7 @@ class Remedies(unittest.TestCase):
             lines, cluster = drawn_lines(draw), ["--nodes", draw.choice("334")]
             file.write_text("\n".join(lines))
             review = answer("review", file, *cluster)
-            self.assertLessEqual(len(re.sub(r"(?ms)^Steps for.*^To undo.*?\n(?! )", "", review["text"]).splitlines()), 36)
+            self.assertLessEqual(len(re.sub(r"(?ms)^On a running.*^To undo.*?\n(?! )", "", review["text"]).splitlines()), 40)
             before = review["advice"]["rows"][0]["faults"]
             if "seed-nodes" in file.read_text():
                 cluster += ["--workload", "stateful-set", "--surge", "1"]

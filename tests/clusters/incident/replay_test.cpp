@@ -123,7 +123,8 @@ std::vector<config::SourceFile> logs_of(const Night& night, double skew = 0) {
 Replay replay_of(const Night& night, const std::vector<config::SourceFile>& files) {
   const Registry registry = make_registry();
   Runner runner(registry);
-  return replay(logs::read_log_texts(files), {config::Settings{{}, night.parameters}, night.nodes}, runner);
+  return replay(logs::read_log_texts(files),
+                {.settings = config::Settings{{}, night.parameters}, .nodes = night.nodes}, runner);
 }
 
 /// Whether a tie has the true kinds, nodes and directions, and starts within `margin` seconds.

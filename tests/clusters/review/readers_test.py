@@ -217,7 +217,7 @@ class Verdicts(Reviews):
     def test_a_rare_loss_has_its_remedy_and_a_manual_failover_its_price(self):
         self.assertEqual(self.review("quorum.yml", "agent-dies.json")["risks"][0]["removed-by"], "synchronous_mode = true")
         answer = self.review("repmgr.conf", "crash.json", repmgr__conf="conninfo='connect_timeout=2'\nfailover=automatic\n")
-        self.assertIn("down until repaired", answer["risks"][0]["price"])
+        self.assertIn("until the fault is repaired", answer["risks"][0]["price"])
 
     def test_two_writers_are_named_and_the_lag_follows_the_files_timer(self):
         answer = self.review(
@@ -235,8 +235,8 @@ class Pekko(unittest.TestCase):
 
     def test_the_verdict_names_the_hunted_cuts_beside_the_shared_fault(self):
         verdict = self.answer("review forty.conf --nodes 4 --longest-pause 40s")["answer"]
-        self.assertIn("Kubernetes evicts the majority", verdict)
-        self.assertIn("2 cuts", verdict)
+        self.assertIn("most pods are cut off and evicted", verdict)
+        self.assertIn("2 network cuts", verdict)
 
     def test_a_fix_names_its_restart_and_the_split_brain_that_it_adds(self):
         quorum = "-Dpekko.cluster.split-brain-resolver."
@@ -244,7 +244,7 @@ class Pekko(unittest.TestCase):
             f"review forty.conf --nodes 5 {quorum}active-strategy=static-quorum {quorum}static-quorum.quorum-size=2"
         )
         self.assertEqual(answer["steps"]["apply"], "full-restart")
-        self.assertIn("The change adds a risk: two clusters", one_line(answer["text"]))
+        self.assertIn("two clusters. The change adds this risk", one_line(answer["text"]))
 
     def test_the_example_of_the_manual_gets_its_value_and_a_note(self):
         found = self.answer("compare --nodes 10 --zones 3 --failover 30s --longest-pause 5s")

@@ -26,18 +26,37 @@ constexpr Text kEndingWords[] = {{"all stay", "siguen todos"},
                                  {"two singletons", "dos instancias"},
                                  {"two clusters", "dos clústeres"}};
 
-constexpr Text kUnavailableWords[] = {
-    {},
-    {"needs a lease service (--lease)", "falta el servicio (--lease)"},
-    {"historical: not in Akka or Pekko", "histórica: no está en Akka ni en Pekko"},
-    {"needs an operator", "necesita un operador"},
-    {"not in Akka or Pekko", "no está en Akka ni en Pekko"}};
+/// The same as clauses. The third gap says whether it is certain.
+constexpr Text kAkkaConsequences[] = {
+    {"all members stay", "siguen todos los miembros"},
+    {"{0} of the {1} members {0:continues|continue}", "{0:sigue|siguen} {0} de los {1} miembros"},
+    {"the cluster {2:shrinks|can shrink} to {0} of its {1} members",
+     "el clúster {2:se reduce|puede reducirse} a {0} de sus {1} miembros"},
+    {"the surviving members {2:are|can be} out of the clients' reach",
+     "los miembros que sobreviven {2:quedan|pueden quedar} fuera del alcance de los clientes"},
+    {"the cluster {2:waits|can wait} until an operator acts",
+     "el clúster {2:se queda|puede quedarse} esperando a que intervenga un operador"},
+    {"the whole cluster {2:stops|can stop}", "{2:se detiene|puede detenerse} todo el clúster"},
+    {"two singletons {2:run|can run} at once",
+     "{2:se ejecutan|pueden ejecutarse} dos instancias únicas a la vez"},
+    {"the cluster {2:splits|can split} into two clusters",
+     "el clúster {2:se divide|puede dividirse} en dos clústeres"}};
+constexpr Text kStaysOneCluster{"the members remain one cluster",
+                                "los miembros siguen formando un solo clúster"},
+    kHolderIsMissing{"the singleton {2:does|may} not start again",
+                     "la instancia única {2:no vuelve|puede no volver} a arrancar"};
+
+constexpr Text kUnavailableWords[] = {{},
+                                      {"it needs a lease service", "necesita un servicio de concesiones"},
+                                      {"Akka and Pekko no longer have it", "Akka y Pekko ya no lo incluyen"},
+                                      {"it needs an operator", "necesita un operador"},
+                                      {"Akka and Pekko do not have it", "Akka y Pekko no lo incluyen"}};
 
 constexpr Text kNeedsStrategies{"Try the other strategies: leave out --strategies.",
                                 "Pruebe las demás estrategias: quite --strategies."};
 constexpr Text kNeedsSize{
-    "That happens with {0} members, and with no other tested size. Keep at least {1}: --nodes {1}..{2}.",
-    "Ocurre con {0} miembros, y con ningún otro tamaño probado. Mantenga al menos {1}: --nodes {1}..{2}."};
+    "That happens with {0} members, and with no other tested size. Keep at least {1}: {2}.",
+    "Ocurre con {0} miembros, y con ningún otro tamaño probado. Mantenga al menos {1}: {2}."};
 constexpr Text kNeedsRole{"The cluster needs a role with at least three members that stay.",
                           "El clúster necesita un rol con al menos tres miembros que permanezcan."};
 constexpr Text kNeedsMember{"The cluster needs a third node.", "El clúster necesita un tercer nodo."};
@@ -62,11 +81,10 @@ constexpr Text kUntestedRest{"Other sizes, sharding, and your application's data
 constexpr Text kUntestedDefault{"{}, which is the default strategy.",
                                 "{}, que es la estrategia por defecto."};
 constexpr Text kNoHolder{"no singleton", "sin instancia"},
-    kTryLonger{"Try a longer stable-after: --over stable-after=20s,45s,90s.",
-               "Pruebe un stable-after más largo: --over stable-after=20s,45s,90s."},
+    kTryLonger{"Try a longer stable-after{}.", "Pruebe un stable-after más largo{}."},
     kLeasePasses{
-        " With a lease service at a site of its own, lease-majority passes. If you have one, add --lease.",
-        " Con un servicio de concesiones en una sede aparte, lease-majority cumple. Si lo tiene, añada --lease."};
+        " With a lease service at a site of its own, lease-majority passes. If you have one, {}.",
+        " Con un servicio de concesiones en una sede aparte, lease-majority cumple. Si lo tiene, {}."};
 constexpr std::string_view kDefaultStrategy = "keep-majority";
 constexpr std::string_view kEndingKeys[] = {"all-stay",  "some-left", "few-left",       "cut-off",
                                             "undecided", "all-stop",  "two-singletons", "two-clusters"};
@@ -75,7 +93,7 @@ constexpr Text kRankWords[] = {{"no member is lost", "no se pierde ningún miemb
                                {"few are left, cut off or undecided", "quedan pocos, aislados o sin decidir"},
                                {"the whole cluster stops", "se detiene todo el clúster"},
                                {"split brain", "cerebro dividido"}};
-constexpr Text kMissed[] = {{"failover takes up to {}", "el relevo tarda hasta {}"},
+constexpr Text kMissed[] = {{"a failover takes up to {}", "un relevo tarda hasta {}"},
                             {"a pause of {} can cost a member", "una pausa de {} puede costar un miembro"},
                             {"a cut of {} can cost members", "un corte de {} puede costar miembros"}};
 
@@ -90,29 +108,27 @@ constexpr Terms kAkkaTerms{
     .keeps_in_pause = {"All members survive a pause of {0}.",
                        "Ningún miembro se pierde con una pausa de {0}."},
     .keeps_in_cut = {"All members survive a cut of {1}.", "Ningún miembro se pierde con un corte de {1}."},
-    .keeps_in_both = {"All members survive a pause of {0}, or a cut of {1}.",
+    .keeps_in_both = {"All members survive a pause of {0} or a cut of {1}.",
                       "Ningún miembro se pierde con una pausa de {0} ni con un corte de {1}."},
     .pause_kept = {"all survive a pause of", "todos resisten una pausa de"},
     .cut_kept = {"all survive a cut of", "todos resisten un corte de"},
     .beyond_limit = {"members are lost", "se pierden miembros"},
-    .interrupts = {"The singleton can be out of reach for {} in that time.",
-                   "Entretanto, la instancia única puede quedar inaccesible durante {}."},
+    .interrupts = {"In such a pause or cut, the singleton can be out of reach for {}.",
+                   "Con esa pausa o ese corte, la instancia única puede quedar inaccesible durante {}."},
     .split_kinds = kAkkaSplitKinds,
     .missed = kMissed,
-    .repairs =
-        {"Stopped members are restarted. A full stop lasts {0}, and a partition {1} (--rates).",
-         "Los miembros parados se reinician. Una parada total dura {0}, y una partición, {1} (--rates)."},
+    .repairs = {"Stopped members are restarted. A full stop lasts {0}, and a partition {1}",
+                "Los miembros parados se reinician. Una parada total dura {0}, y una partición, {1}"},
     .failover = {"failover of the singleton", "relevo de la instancia única"},
     .minutes_a_year = {"Minutes a year without the singleton", "Minutos al año sin la instancia única"},
-    .untested = {"other sizes, sharding, your data", "otros tamaños, sharding, sus datos"},
+    .untested = {"other sizes, sharding and your data", "otros tamaños, el sharding y sus datos"},
     .unavailable = kUnavailableWords,
     .needs_operator =
         {"No resolver is turned on. The singleton of a crashed member does not move until an operator downs that member, or until it restarts at the same address.",
          "No hay ningún resolutor activado. La instancia única de un miembro caído no se traslada hasta que un operador lo da de baja o se reinicia en la misma dirección."},
     .settings_file = {"application.conf", "application.conf"},
     .timeout = "stable-after",
-    .settings_key = "application.conf",
-    .exceptions = {"The exceptions give ", "Las excepciones producen "}};
+    .settings_key = "application.conf"};
 
 constexpr Rules kAkkaRules{.has_pause_limit = true,
                            .excuses_defaults = true,
@@ -243,17 +259,27 @@ UserText Akka::ending(const Outcome& outcome, const Study& study) const {
              outcome.left, outcome.members);
 }
 
+UserText Akka::consequence(const Outcome& outcome, bool is_certain) const {
+  Text clause = kAkkaConsequences[static_cast<std::size_t>(outcome.ending)];
+  if (outcome.is_in_pods && outcome.ending == Ending::unharmed) clause = kStaysOneCluster;
+  if (outcome.ending == Ending::stalled && outcome.lacks_only_holder) clause = kHolderIsMissing;
+  return say(clause, outcome.left, outcome.members, is_certain);
+}
+
 std::string Akka::needs(const Advice& advice, Language language) const {
   const Assessment& focus = advice.rows[advice.focus];
   const std::vector<std::size_t>& zones = advice.study.zones;
   const std::size_t members = advice.study.members();
+  const config::FieldNames& names = advice.study.names;
+  const bool can_vary = names.has(Field::over) && !advice.usual;
   std::string text;
   if (!has_default_strategy(advice)) text = kNeedsStrategies.in(language);
-  else if (advice.finding == Finding::unsafe) text = kTryLonger.in(language);
+  else if (advice.finding == Finding::unsafe)
+    text = format(language, kTryLonger, can_vary ? ": --over stable-after=20s,45s,90s" : "");
   else if (const std::size_t size = focus.fragile_sizes.empty() ? 0 : *focus.fragile_sizes.rbegin();
            size > 0 && size < members)
-    text =
-        format(language, kNeedsSize, fmt::to_string(fmt::join(focus.fragile_sizes, ", ")), size + 1, members);
+    text = format(language, kNeedsSize, fmt::to_string(fmt::join(focus.fragile_sizes, ", ")), size + 1,
+                  names.with_value(Field::nodes, fmt::format("{}..{}", size + 1, members)));
   else if (focus.single_point && !advice.study.faults[focus.single_point->fault].role.empty())
     text = kNeedsRole.in(language);
   else if (members == 2 && zones.size() == 1) text = kNeedsMember.in(language);
@@ -263,7 +289,8 @@ std::string Akka::needs(const Advice& advice, Language language) const {
   const auto passes_with_lease = [](const Assessment& row) {
     return row.has_cost && row.passes() && row.candidate.availability == Availability::needs_lease;
   };
-  if (std::ranges::any_of(advice.rows, passes_with_lease)) text += kLeasePasses.in(language);
+  if (std::ranges::any_of(advice.rows, passes_with_lease))
+    text += format(language, kLeasePasses, names.instruction(Field::lease));
   if (advice.study.is_lease_in_zone && advice.finding == Finding::single_point)
     text += kMoveLease.in(language);
   return text;

@@ -30,6 +30,8 @@ class Database final : public Subject {
   const Terms& terms() const override;
   const Rules& rules() const override;
   UserText ending(const Outcome& outcome, const Study& study) const override;
+  UserText consequence(const Outcome& outcome, bool is_certain) const override;
+  Text arbiters(std::string_view system) const override;
   std::string needs(const Advice& advice, Language language) const override;
   std::vector<UserText> untested(const Advice& advice) const override;
   std::vector<std::string> measures(const Study& study) const override;

@@ -221,15 +221,17 @@ Candidate Database::candidate(const batch::Configuration& configuration, const s
     if (const auto own = others.extract(std::string(parameter)); !own.empty() && !part.empty())
       parts.push_back(fmt::format(fmt::runtime(part), own.mapped()));
   if (settings.contains(config::kQuorumCommit)) std::erase(parts, "sync");
-  candidate.strategy = manager == config::Family::patroni  ? "Patroni"
-                       : manager == config::Family::repmgr ? "repmgr"
-                                                           : "Sentinel";
+  candidate.strategy = candidate.manager = manager == config::Family::patroni  ? "Patroni"
+                                           : manager == config::Family::repmgr ? "repmgr"
+                                                                               : "Sentinel";
   if (!parts.empty()) candidate.strategy += fmt::format(" ({})", fmt::join(parts, ", "));
   candidate.label = candidate.strategy;
   for (const config::Change& one : config::database_changes_to(others, {})) {
     candidate.timeouts.emplace_back(one.key, one.value);
     candidate.label += fmt::format(" {}={}", one.key, one.value);
   }
+  for (const config::Change& one : config::database_changes_to(settings, {}))
+    candidate.keys += (candidate.keys.empty() ? "" : ", ") + one.text();
   candidate.changes = settings.size();
   return candidate;
 }

@@ -31,6 +31,28 @@ constexpr Text kDatabaseEndings[] = {{"no failover", "sin relevo"},
                                      {"two lasting primaries", "dos primarios permanentes"}};
 constexpr Text kOnlyOutage{"no writes for {0}", "{0} sin escrituras"},
     kTwoWriters{"two writers and a loss of {1}", "dos primarios y una pérdida de {1}"};
+/// The same as clauses. The third gap says whether it is certain.
+constexpr Text kLosesWrites{"up to {1} of confirmed writes {2:are|can be} lost",
+                            "{2:se pierden|pueden perderse} hasta {1} de escrituras confirmadas"};
+constexpr Text kDatabaseConsequences[] = {
+    {"writes continue", "las escrituras continúan"},
+    {"a failover {2:stops|can stop} writes for up to {0}",
+     "un relevo {2:detiene|puede detener} las escrituras hasta {0}"},
+    kLosesWrites,
+    {"a split vote {2:stops|can stop} writes until the fault is repaired",
+     "un voto dividido {2:detiene|puede detener} las escrituras hasta que se repare el fallo"},
+    {"writes {2:stop|can stop} until the fault is repaired",
+     "las escrituras {2:se detienen|pueden detenerse} hasta que se repare el fallo"},
+    {"the database {2:is|can be} left without a primary",
+     "la base de datos {2:se queda|puede quedarse} sin primario"},
+    kLosesWrites,
+    {"two primaries {2:remain|can remain} after the fault has ended",
+     "{2:quedan|pueden quedar} dos primarios cuando termina el fallo"}};
+constexpr Text kWritesPause{"writes {2:stop|can stop} for up to {0}",
+                            "las escrituras {2:se detienen|pueden detenerse} hasta {0}"},
+    kBothWrite{
+        "two primaries {2:accept|can accept} writes, and up to {1} of confirmed writes are then lost",
+        "dos primarios {2:aceptan|pueden aceptar} escrituras, y se pierden hasta {1} de escrituras confirmadas"};
 constexpr Text kDatabaseRanks[] = {
     {"no failover", "sin relevo"},
     {"a failover", "un relevo"},
@@ -38,7 +60,7 @@ constexpr Text kDatabaseRanks[] = {
     {"no primary at the end", "sin primario al final"},
     {"too many writes lost, or still split", "pérdida excesiva o división permanente"}};
 constexpr Text kDatabaseMissed[] = {
-    {"failover takes up to {}", "el relevo tarda hasta {}"},
+    {"a failover takes up to {}", "un relevo tarda hasta {}"},
     {"a pause of {} can cause a failover", "una pausa de {} puede causar un relevo"},
     {"a cut of {} can cause a failover", "un corte de {} puede causar un relevo"}};
 constexpr Text kDatabaseSplitKinds[] = {{"two writers", "dos primarios que escriben"},
@@ -58,23 +80,25 @@ constexpr Terms kDatabaseTerms{
     .pause_kept = {"no failover in a pause of", "sin relevo en una pausa de"},
     .cut_kept = {"no failover in a cut of", "sin relevo en un corte de"},
     .beyond_limit = {"a failover", "un relevo"},
-    .interrupts = {"It can still stop writes for {}.", "Aun así, puede detener las escrituras durante {}."},
+    .interrupts = {"Such a pause or cut can still stop writes for {}.",
+                   "Aun así, esa pausa o ese corte pueden detener las escrituras durante {}."},
     .split_kinds = kDatabaseSplitKinds,
     .missed = kDatabaseMissed,
     .repairs =
-        {"An outage that lasts as long as its fault counts as {1}, and one that outlasts the run as {0} (--rates).",
-         "Una parada que dura tanto como su fallo cuenta como {1}, y una que sigue al final de la ejecución, como {0} (--rates)."},
+        {"An outage that lasts as long as its fault counts as {1}, and one that outlasts the run as {0}",
+         "Una parada que dura tanto como su fallo cuenta como {1}, y una que sigue al final de la ejecución, como {0}"},
     .failover = {"failover", "relevo"},
     .minutes_a_year = {"Minutes a year without writes", "Minutos al año sin escrituras"},
-    .untested = {"proxies, a replica's lag under load", "proxies, el retraso de las réplicas con carga"},
+    .untested = {"proxies and a replica's lag under load",
+                 "los proxies y el retraso de las réplicas con carga"},
     .unavailable = kAllAvailable,
     .settings_file = {"the settings files", "los archivos de ajustes"},
     .timeout = "",
     .settings_key = "lines",
-    .exceptions = {"Within the accepted loss, some faults give ",
-                   "Dentro de la pérdida admitida, algunos fallos producen "},
-    .loses = {"It loses up to {} of confirmed writes.", "Pierde hasta {} de escrituras confirmadas."},
-    .loses_none = {"No run lost a confirmed write.", "Ninguna ejecución perdió escrituras confirmadas."},
+    .loses = {"One fault loses the confirmed writes of at most {}.",
+              "Un fallo hace perder como mucho {} de escrituras confirmadas."},
+    .loses_none = {"No tested fault loses a confirmed write.",
+                   "Ningún fallo probado hace perder escrituras confirmadas."},
     .without_failover =
         {"No run had a failover. If your timers outlast the tested faults, a longer fault can still cause one, and lose writes. ",
          "Ninguna ejecución tuvo un relevo. Si sus plazos superan los fallos probados, un fallo más largo aún puede causarlo y perder escrituras. "},
@@ -86,23 +110,21 @@ constexpr Rules kDatabaseRules{};
 
 constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prevents all loss. ",
                             "Redis replica de forma asíncrona, así que ningún ajuste evita toda pérdida. "},
-    kAcceptLoss{"If you accept this loss, add --may-lose {}s. ",
-                "Si acepta esta pérdida, añada --may-lose {}s. "},
+    kAcceptLoss{"If you accept this loss, {}. ", "Si acepta esta pérdida, {}. "},
     kShorterLag{
-        "With a smaller --may-lose, from 4s on, netsplit tries a shorter min-replicas-max-lag. ",
-        "Con un valor menor de --may-lose, a partir de 4s, netsplit prueba un min-replicas-max-lag más corto. "},
+        "With a smaller {}, from 4s on, netsplit tries a shorter min-replicas-max-lag. ",
+        "Con un valor menor de {}, a partir de 4s, netsplit prueba un min-replicas-max-lag más corto. "},
     kUnboundedLoss{"The loss grows with the length of the fault. ",
                    "La pérdida crece con la duración del fallo. "},
     kThirdServer{"To limit it, add a third server. ", "Para acotarla, añada un tercer servidor. "},
     kNoFence{
-        "With failover=automatic, repmgrd promotes a replica without waiting for the old primary to stop. With manual, the default, you must promote one by hand. See also review --system postgres. ",
-        "Con failover=automatic, repmgrd promueve una réplica sin esperar a que pare el antiguo primario. Con manual, el valor por defecto, hay que promoverla a mano. Vea también review --system postgres. "},
-    kThirdMachine{
-        "Add a third machine for an arbiter (--arbiter-zones {0},{0},{0}), or fail over by hand. ",
-        "Añada una tercera máquina para un árbitro (--arbiter-zones {0},{0},{0}) o haga el relevo a mano. "},
+        "With failover=automatic, repmgrd promotes a replica without waiting for the old primary to stop. With manual, the default, you must promote one by hand. Patroni can prevent two primaries{}. ",
+        "Con failover=automatic, repmgrd promueve una réplica sin esperar a que pare el antiguo primario. Con manual, el valor por defecto, hay que promoverla a mano. Patroni puede evitar que haya dos primarios{}. "},
+    kThirdMachine{"Add a third machine for the {0} ({1}), or fail over by hand. ",
+                  "Añada una tercera máquina para los {0} ({1}) o haga el relevo a mano. "},
     kThirdSite{
-        "The arbiters need three sites, each with fewer than half of them (--arbiter-zones). Without a third site, switch sites by hand. ",
-        "Los árbitros necesitan tres sedes, cada una con menos de la mitad (--arbiter-zones). Sin una tercera sede, cambie de sede a mano. "};
+        "The {0} need three sites, each with fewer than half of them ({1}). Without a third site, switch sites by hand. ",
+        "Los {0} necesitan tres sedes, cada una con menos de la mitad ({1}). Sin una tercera sede, cambie de sede a mano. "};
 
 }  // namespace
 
@@ -162,24 +184,46 @@ UserText Database::ending(const Outcome& outcome, const Study&) const {
   return say(text, Wording::at_most(outcome.outage), Wording::at_most(outcome.lost));
 }
 
+UserText Database::consequence(const Outcome& outcome, bool is_certain) const {
+  Text clause = kDatabaseConsequences[static_cast<std::size_t>(outcome.ending)];
+  if (outcome.ending == Ending::unharmed && outcome.outage > 0) clause = kWritesPause;
+  if (outcome.has_two_writers &&
+      (outcome.ending == Ending::unsafe_for_a_while || outcome.ending == Ending::degraded))
+    clause = kBothWrite;
+  return say(clause, Wording::at_most(outcome.outage), Wording::at_most(outcome.lost), is_certain);
+}
+
+Text Database::arbiters(std::string_view system) const {
+  if (system == kRedis) return {"sentinels", "centinelas"};
+  return system == kRepmgr ? Text{"witnesses", "testigos"} : Text{"etcd members", "miembros de etcd"};
+}
+
 std::string Database::needs(const Advice& advice, Language language) const {
   const Study& study = advice.study;
   const Assessment& focus = advice.rows[advice.focus];
-  if (study.system == kRepmgr) return format(language, kNoFence);
+  const config::FieldNames& names = study.names;
+  if (study.system == kRepmgr)
+    return format(language, kNoFence, names.is_command_line() ? " (review --system postgres)" : "");
   std::string text;
   const auto decides_alone = [&](const std::string& zone) {
     return 2 * std::ranges::count(study.arbiters, zone) >= std::ssize(study.arbiters);
   };
   if (focus.single_point && study.zones.size() > 1 && std::ranges::any_of(study.arbiters, decides_alone))
-    text = format(language, kThirdSite);
+    text = format(language, kThirdSite, arbiters(study.system), names.of(Field::arbiter_zones));
   else if (focus.single_point && !study.arbiters.empty() && study.arbiters.size() < 3)
-    text = format(language, kThirdMachine, printable(study.arbiters.front()));
+    text = format(language, kThirdMachine, arbiters(study.system),
+                  names.with_value(Field::arbiter_zones,
+                                   fmt::format("{0},{0},{0}", printable(study.arbiters.front()))));
   if (!focus.unsafe || !focus.lost) return text;
   if (study.system == kRedis) text += format(language, kAlwaysLoses);
   if (*focus.lost < in_seconds(kLongestOutage) / 2)
-    return text + format(language, kAcceptLoss, static_cast<int>(5 * std::ceil((*focus.lost + 1) / 5))) +
-           (study.system == kRedis && study.may_lose < std::chrono::seconds{4} ? format(language, kShorterLag)
-                                                                               : "");
+    return text +
+           format(
+               language, kAcceptLoss,
+               names.instruction(Field::may_lose, fmt::format("{}s", 5 * std::ceil((*focus.lost + 1) / 5)))) +
+           (study.system == kRedis && study.may_lose < std::chrono::seconds{4}
+                ? format(language, kShorterLag, names.of(Field::may_lose))
+                : "");
   return text + format(language, kUnboundedLoss) +
          (study.members() == 2 && study.system == kRedis ? format(language, kThirdServer) : "");
 }

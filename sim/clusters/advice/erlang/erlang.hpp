@@ -24,6 +24,7 @@ class Erlang final : public Subject {
   const Terms& terms() const override;
   const Rules& rules() const override;
   UserText ending(const Outcome& outcome, const Study& study) const override;
+  UserText consequence(const Outcome& outcome, bool is_certain) const override;
   std::vector<UserText> untested(const Advice& advice) const override;
   Candidate candidate(const batch::Configuration& configuration, const std::vector<std::string>& labels,
                       const Study& study, const batch::Plan& plan) const override;

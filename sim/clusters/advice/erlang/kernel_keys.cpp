@@ -20,6 +20,14 @@ constexpr Text kErlangEndings[] = {{"all stay connected", "todos siguen conectad
                                    {"the node is disconnected", "el nodo queda desconectado"},
                                    {"healthy connections close too", "se cierran también conexiones sanas"},
                                    {"the node stays disconnected", "el nodo sigue desconectado"}};
+/// The same as clauses. The gap says whether it is certain.
+constexpr Text kErlangConsequences[] = {
+    {"all nodes stay connected", "todos los nodos siguen conectados"},
+    {"the node connects again", "el nodo vuelve a conectarse"},
+    {"the node {0:is|can be} disconnected", "el nodo {0:queda|puede quedar} desconectado"},
+    {"healthy connections {0:close|can close} too",
+     "{0:se cierran|pueden cerrarse} también conexiones sanas"},
+    {"the node {0:stays|can stay} disconnected", "el nodo {0:sigue|puede seguir} desconectado"}};
 constexpr Text kCrashNoticed{"the others notice", "los demás lo notan"},
     kCrashUnnoticed{"nobody notices", "nadie lo nota"};
 constexpr Text kErlangMissed[] = {
@@ -47,12 +55,14 @@ constexpr Terms kErlangTerms{
     .repairs = {},
     .failover = {"time to notice a crash", "tiempo en notar una caída"},
     .minutes_a_year = {},
-    .untested = {"traffic, global names, Mnesia", "el tráfico, los nombres de global, Mnesia"},
+    .untested = {"traffic, global names and Mnesia", "el tráfico, los nombres de global y Mnesia"},
     .unavailable = kErlangAvailable,
+    .needs_operator =
+        {"Erlang has no resolver: after a partition, both sides continue. Your application must handle that.",
+         "Erlang no tiene resolutor: tras una partición siguen los dos lados. Su aplicación debe ocuparse de ello."},
     .settings_file = {"vm.args", "vm.args"},
     .timeout = "",
-    .settings_key = "lines",
-    .exceptions = {}};
+    .settings_key = "lines"};
 
 constexpr Rules kErlangRules{.excuses_defaults = true, .has_endless_faults = true, .has_resolver = false};
 
@@ -64,6 +74,11 @@ const Rules& Erlang::rules() const { return kErlangRules; }
 UserText Erlang::ending(const Outcome& outcome, const Study&) const {
   if (outcome.left < outcome.members) return say(outcome.failover ? kCrashNoticed : kCrashUnnoticed);
   return say(kErlangEndings[static_cast<std::size_t>(outcome.ending)]);
+}
+
+UserText Erlang::consequence(const Outcome& outcome, bool is_certain) const {
+  if (outcome.left < outcome.members) return say(outcome.failover ? kCrashNoticed : kCrashUnnoticed);
+  return say(kErlangConsequences[static_cast<std::size_t>(outcome.ending)], is_certain);
 }
 
 std::vector<UserText> Erlang::untested(const Advice&) const {

@@ -12,14 +12,13 @@ namespace {
 using StepKind = config::ProcedureStep::Kind;
 
 /// By Rollout.
-constexpr Text kStepHeadings[] = {
-    {"Steps for a running cluster, without a restart", "Pasos para un clúster en marcha, sin reinicio"},
-    {"Steps for a running cluster, with a rolling restart",
-     "Pasos para un clúster en marcha, con un reinicio gradual"},
-    {"Steps for a running cluster, with a full restart",
-     "Pasos para un clúster en marcha, con un reinicio completo"}};
-constexpr Text kStopUnless{"{}. Stop if a condition does not hold",
-                           "{}. Deténgase si no se cumple una condición"};
+constexpr Text kStepHeadings[] = {{"On a running cluster, this needs no restart.",
+                                   "En un clúster en marcha, esto no exige ningún reinicio."},
+                                  {"On a running cluster, this needs a rolling restart.",
+                                   "En un clúster en marcha, esto exige un reinicio gradual."},
+                                  {"On a running cluster, this needs a full restart.",
+                                   "En un clúster en marcha, esto exige un reinicio completo."}};
+constexpr Text kStopUnless{"{} Stop if a condition fails.", "{} Deténgase si no se cumple una condición."};
 /// By StepPlace: alone, and after the kind of the step.
 constexpr std::pair<Text, Text> kStepPlaceWords[] = {
     {},

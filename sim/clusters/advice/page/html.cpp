@@ -43,18 +43,17 @@ class PageHtml {
 
   std::string body() const {
     const bool has_changes = page_.main_columns > 1;
-    const std::string remaining = dangers() + options();
-    std::string html =
-        clusters::html_top(page_.verdict, {page_.lead, page_.summary}, page_.fields, page_.language) +
-        with_class("section", "card panels",
-                   fix() + (has_changes ? changes("better", kGetsBetter, page_.better) +
-                                              changes("worse", kGetsWorse, page_.worse)
-                                        : remaining));
+    std::string html = clusters::html_top(page_.verdict, page_.paragraphs(), page_.fields, page_.language) +
+                       with_class("section", "card panels", fix() + risks());
     if (!page_.fix.lines.empty())
       html += with_class("section", "card",
                          html_element("h2", html_text(page_.fix.steps_heading)) + steps(page_.fix));
     for (const Page::Bars& limit : page_.limits) html += bars(limit);
-    html += matrix() + with_class("section", "card panels", has_changes ? remaining : "");
+    html += matrix() + with_class("section", "card panels",
+                                  (has_changes ? changes("better", kGetsBetter, page_.better) +
+                                                     changes("worse", kGetsWorse, page_.worse)
+                                               : "") +
+                                      options());
     std::string folds;
     for (const Page::Fix& fix : page_.remedy_fixes)
       folds += html_element("details", html_element("summary", html_text(fix.heading)) + block_of(fix.lines) +
@@ -106,15 +105,23 @@ class PageHtml {
     return panel(classes, title, entries);
   }
 
-  std::string dangers() const {
-    std::vector<std::string> entries;
-    entries.reserve(page_.dangers.size());
-    for (const Page::Danger& danger : page_.dangers)
-      entries.push_back(with_class("p", "fault", html_text(danger.title)) +
-                        with_class("p", "dim",
-                                   html_element("b", html_text(danger.harm)) +
-                                       (danger.price ? " · " + words(kRemedyIs, danger.remedy) : "")));
-    return panel("worse", kStillWrong, entries);
+  static std::string risk_entries(const std::vector<Page::Danger>& dangers) {
+    std::string html;
+    for (const Page::Danger& danger : dangers)
+      html += with_class(
+          "div", "entry",
+          html_element("p", html_text(danger.harm)) + with_class("p", "dim", html_text(danger.remedy)));
+    return html;
+  }
+
+  std::string risks() const {
+    if (page_.risks.empty() && page_.further_risks.empty()) return "";
+    std::string html = html_element("h2", words(kStillWrong)) + risk_entries(page_.risks);
+    if (!page_.further_risks.empty())
+      html +=
+          html_element("details", html_element("summary", words(kFurtherRisks, page_.further_risks.size())) +
+                                      risk_entries(page_.further_risks));
+    return with_class("div", "risks", html);
   }
 
   std::string options() const {

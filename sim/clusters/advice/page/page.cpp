@@ -6,30 +6,20 @@
 #include <cmath>
 
 #include "sim/base/display.hpp"
-#include "sim/clusters/advice/page/fix.hpp"
-#include "sim/clusters/advice/page/verdict.hpp"
+#include "sim/clusters/advice/page/answer.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 
 namespace netsplit::advice {
 namespace {
 
-constexpr Text kAdviceKind{"Advice for a cluster", "Consejo para un clúster"},
-    kPasteInto{"Lines for {}", "Líneas para {}"};
+constexpr Text kAdviceKind{"Advice for a cluster", "Consejo para un clúster"};
 constexpr Text kYours{"Your settings", "Sus ajustes"}, kRecommendedRole{"Recommended", "Recomendados"},
     kClosestRole{"Closest", "Los más cercanos"}, kAlternativeRole{"Alternative", "Alternativa"};
 constexpr Text kUpTo{"up to {}", "hasta {}"}, kOver{"over {}", "más de {}"},
-    kPauseOver{"a pause over {}", "una pausa de más de {}"},
     kPauseGivesHarm{"a pause gives {}", "una pausa da {}"},
     kWriteTime{"a write takes", "una escritura tarda"}, kNever{"never", "nunca"},
-    kRemedyUpTo{"{} (up to {})", "{} (hasta {})"}, kRemedyEnds{"{} (then: {})", "{} (entonces: {})"},
-    kNoRemedy{"nothing found", "sin remedio conocido"},
-    kNoneInGoal{"nothing within your goal", "nada dentro de su objetivo"}, kNotRun{"not run", "sin probar"},
-    kOutageOf{"outage: {}", "sin servicio: {}"};
-constexpr Text kAfterChange{"After the change: {}", "Tras el cambio: {}"};
-constexpr Text kAlsoUse{"To prevent {0} after a restart, you {3}need {1}. Price: {2}. ",
-                        "Para evitar {0} tras un reinicio, {3}necesita {1}. Precio: {2}. "},
-    kAlsoWord{"also ", "también "};
+    kNotRun{"not run", "sin probar"}, kOutageOf{"outage: {}", "sin servicio: {}"};
 constexpr Text kPauseQuestion{"How long may a member pause?", "¿Cuánto puede detenerse un miembro?"},
     kPauseCauses{
         "Garbage collection, CPU throttling or a frozen machine. These limits have no margin",
@@ -44,12 +34,17 @@ constexpr Text kGroupBetter{"{0} {0:gets|get} better", "{0} {0:mejora|mejoran}"}
     kGroupWell{"{0} {0:ends|end} well", "{0} {0:acaba|acaban} bien"};
 constexpr Text kFoldRestarts{"Restarts, also with other discoveries",
                              "Reinicios, también con otros descubrimientos"},
+    kFoldTimes{"More about outages and limits", "Más sobre las paradas y los límites"},
     kFoldRates{"{}, from assumed rates", "{}, con frecuencias supuestas"},
     kFoldMethod{"Method and assumptions", "Método y supuestos"}, kFoldUntested{"Not tested", "Sin probar"};
 constexpr Text kTestedOn{"Tested: {}.", "Probado: {}."}, kAssumedList{" Assumed: {}.", " Supuestos: {}."},
-    kUntestedList{"Not tested: {}. See --details, --out DIR", "Sin probar: {}. Véase --details, --out DIR"},
-    kNoHunt{"`review` also tries random cuts, which may still split this cluster.",
-            "`review` prueba además cortes al azar, que aún pueden dividir el clúster."},
+    kUntestedList{" Not tested: {}.", " Sin probar: {}."},
+    kMoreInDetails{"More: --details{}, or a page with --out DIR.",
+                   "Más: --details{}, o una página con --out DIR."},
+    kWithFurther{" ({})", " ({})"},
+    kNoHunt{
+        "A review of a settings file also tries random cuts, which may still split this cluster.",
+        "La revisión de un archivo de ajustes prueba además cortes al azar, que aún pueden dividir el clúster."},
     kUnconfirmed{"Remedies need new runs, and none were made for these results.",
                  "Los remedios exigen ejecuciones nuevas, y no se ha hecho ninguna para estos resultados."};
 
@@ -61,32 +56,36 @@ std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& 
   std::vector<clusters::ReportField> fields;
   const auto add = [&](Field field, const Text& label, const std::string& value, bool is_assumed = false,
                        const Text& assumption = {}) {
-    fields.push_back({words(label), value, is_assumed ? words(assumption, value) : "", key_of(field)});
+    const UserText phrase =
+        say(assumption, value, subject_of(study.system).arbiters(study.system), study.arbiters.size());
+    fields.push_back({words(label), value, is_assumed ? study.names.noted(phrase, field).in(language) : "",
+                      key_of(field)});
   };
+  const bool has_resolver = rules_of(study).has_resolver;
   const std::size_t least = std::ranges::min(study.trials, {}, &Trial::size).size;
   add(Field::nodes, {"Members", "Miembros"},
       (least > 0 ? fmt::format("{}–", least) : "") + fmt::to_string(study.members()));
-  add(Field::zones, {"Zones", "Zonas"}, fmt::to_string(study.zones.size()), study.zones.size() == 1,
-      {"one zone (--zones)", "una zona (--zones)"});
+  if (has_resolver)
+    add(Field::zones, {"Zones", "Zonas"}, fmt::to_string(study.zones.size()), study.zones.size() == 1,
+        {"one zone", "una zona"});
   if (study.may_lose) {
     add(Field::arbiter_zones, {"Arbiters in zones", "Árbitros en las zonas"},
         study.arbiters.empty() ? words(Text{"none", "ninguno"})
                                : fmt::to_string(fmt::join(study.arbiters, ",")),
         study.are_arbiters_assumed,
-        study.arbiters.empty() ? Text{"no witness (--arbiter-zones)", "sin testigo (--arbiter-zones)"}
-                               : Text{"arbiters beside the servers (--arbiter-zones {})",
-                                      "árbitros junto a los servidores (--arbiter-zones {})"});
+        study.arbiters.empty()
+            ? Text{"no witness", "sin testigo"}
+            : Text{"{2} {1} on the servers' hosts", "{2} {1} en las máquinas de los servidores"});
     add(Field::may_lose, {"May lose", "Pérdida admisible"}, duration_text(*study.may_lose, language),
-        study.may_lose == Duration{0},
-        {"no write may be lost (--may-lose)", "no puede perderse ninguna escritura (--may-lose)"});
-  } else {
+        study.may_lose == Duration{0}, {"no write may be lost", "no puede perderse ninguna escritura"});
+  } else if (has_resolver) {
     add(Field::lease, {"Lease", "Concesión"}, words(study.has_lease ? Text{"yes", "sí"} : Text{"none", "no"}),
-        !study.has_lease, {"no lease", "sin concesión"});
+        !study.has_lease, {"no lease service", "sin servicio de concesiones"});
   }
-  if (rules_of(study).has_pause_limit || study.goal.contains(Demand::pause))
+  if (rules_of(study).has_pause_limit || !has_resolver || study.goal.contains(Demand::pause))
     add(Field::longest_pause, {"Longest pause", "Pausa más larga"},
         duration_text(study.longest_pause, language), !study.goal.contains(Demand::pause),
-        {"pauses to {} (--longest-pause)", "pausas de hasta {} (--longest-pause)"});
+        {"pauses of up to {}", "pausas de hasta {}"});
   if (study.goal.contains(Demand::cut))
     add(Field::longest_cut, {"Longest cut", "Corte más largo"},
         duration_text(study.goal.at(Demand::cut), language));
@@ -96,9 +95,9 @@ std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& 
   const std::string& discovery = study.restarts.discovery;
   add(Field::discovery, {"Discovery", "Descubrimiento"},
       discovery.empty() ? "Bootstrap" : discovery.substr(0, discovery.find('(')), discovery.empty(),
-      {"{} (--discovery)", "{} (--discovery)"});
+      {"Cluster {}", "Cluster {}"});
   add(Field::workload, {"Pods", "Pods"}, study.restarts.keeps_addresses ? "StatefulSet" : "Deployment",
-      study.restarts.is_workload_assumed, {"a {} (--workload)", "un {} (--workload)"});
+      study.restarts.is_workload_assumed, {"a Kubernetes {}", "un {} de Kubernetes"});
   return fields;
 }
 
@@ -126,9 +125,11 @@ class PageMaker {
     page_.kind = words_(kAdviceKind);
     page_.title = study_.title.in(page_.language);
     page_.fields = fields_of(study_, words_, page_.language);
-    add_answer();
+    const AnswerRows answer = add_answer(advice_, present_, review_, page_);
+    if (answer.shown) page_.watch = command_for(program_ + " gui", *answer.shown, advice_, prepared_);
+    for (const std::size_t row : answer.remedies)
+      if (std::ranges::count(columns_, row) == 0) columns_.push_back(row);
     if (differs()) add_changes(advice_.rows[*present_]);
-    add_dangers();
     add_alternatives();
     add_bars({words_(kPauseQuestion), words_(kPauseCauses)}, Demand::pause);
     add_bars({words_(kCutQuestion), words_(kCutCauses)}, Demand::cut);
@@ -139,31 +140,6 @@ class PageMaker {
 
  private:
   bool differs() const { return present_ && *present_ != advice_.focus; }
-
-  void add_answer() {
-    if (!present_) page_.verdict.push_back({words_.headline()});
-    else if (const auto run = add_verdict(advice_, *present_, page_, review_.is_unsure))
-      page_.watch = command_for(program_ + " gui", *run, advice_, prepared_);
-    if (present_ && !advice_.usual) {
-      page_.lead.insert(0, words_.headline() + " ");
-      page_.closing.push_back(words_(kNoHunt));
-    }
-    if (advice_.is_recommended() && !advice_.usual)
-      page_.fix =
-          fix_with(words_(kPasteInto, terms_.settings_file), configuration_lines(focus_.candidate, study_),
-                   procedure_of_focus(advice_), page_.language);
-    else if (!advice_.is_recommended() && (!advice_.usual || advice_.finding != Finding::untested))
-      page_.lead += words_.explanation();
-    if (const std::string outages = words_.outages(advice_.focus);
-        !outages.empty() && (differs() || advice_.finding == Finding::conflict))
-      page_.summary = differs() ? words_(kAfterChange, outages) : outages;
-    if (const std::string added = differs() ? words_.added_splits(*present_, advice_.focus) : "";
-        !added.empty())
-      page_.summary = added + (page_.summary.empty() ? "" : " ") + page_.summary;
-    if (!differs() && advice_.finding != Finding::conflict)
-      page_.summary =
-          advice_.is_recommended() && !present_ ? words_.explanation() : words_.times(advice_.focus);
-  }
 
   /// A missing limit is the best one.
   void add_limit(const std::string& title, const Text& form, std::optional<double> before,
@@ -184,7 +160,7 @@ class PageMaker {
     if (own.writes_slower_than(focus_) || focus_.writes_slower_than(own))
       (own.latency > focus_.latency ? page_.better : page_.worse)
           .push_back({words_(kWriteTime), words_.latency(own), words_.latency(focus_)});
-    if (own.failover && focus_.failover && std::fabs(*own.failover - *focus_.failover) > 3)
+    if (own.failover && focus_.failover && std::fabs(*own.failover - *focus_.failover) > kLeastDelay)
       (own.failover > focus_.failover ? page_.better : page_.worse)
           .push_back({words_(terms_.failover), words_(kUpTo, Wording::at_most(own.failover)),
                       words_(kUpTo, Wording::at_most(focus_.failover))});
@@ -205,61 +181,6 @@ class PageMaker {
           focus_.cells[f].outage > own.cells[f].outage + kLeastRestartSeconds)
         page_.worse.push_back({words_(kOutageOf, words_.title(f)), Wording::at_most(own.cells[f].outage),
                                Wording::at_most(focus_.cells[f].outage)});
-  }
-
-  Page::Fix fix_to(const Candidate& remedy, const std::string& heading) const {
-    if (review_.fix_to) return review_.fix_to(remedy.settings);
-    const Subject& subject = subject_of(study_.system);
-    return fix_with(heading, subject.changed_lines(remedy, focus_.candidate, study_),
-                    subject.key_changes(remedy.settings, &focus_.candidate.settings, study_).procedure(),
-                    page_.language);
-  }
-
-  /// Returns its position in Page::remedies.
-  std::size_t add_remedy(std::size_t row) {
-    const auto position = static_cast<std::size_t>(std::ranges::find(columns_, row) - columns_.begin());
-    const std::string name = words_.difference(row);
-    if (position == columns_.size()) columns_.push_back(row);
-    if (std::ranges::count(page_.remedies, name, &Page::Option::name) == 0) {
-      page_.remedies.push_back(
-          {name, words_.price(advice_.focus, row), words_.price(advice_.focus, row, study_.faults.size())});
-      page_.remedy_fixes.push_back(fix_to(advice_.rows[row].candidate, words_(kToApply, name)));
-    }
-    return static_cast<std::size_t>(std::ranges::find(page_.remedies, name, &Page::Option::name) -
-                                    page_.remedies.begin());
-  }
-
-  /// All pauses with a split brain share one entry.
-  void add_dangers() {
-    bool has_pause = false;
-    std::set<std::size_t> urged;
-    for (const Risk& risk : risks_of(advice_)) {
-      const Cell& cell = focus_.cells[risk.fault];
-      const bool is_pause = study_.faults[risk.fault].kind == FaultKind::pause && cell.has_split_brain() &&
-                            focus_.pause_doubling;
-      if (is_pause && std::exchange(has_pause, true)) continue;
-      Page::Danger danger{
-          rank_of(cell.ending()), is_pause ? words_.ending(*cell.worst) : words_.harm(cell),
-          is_pause ? words_(kPauseOver, Wording::at_least(focus_.pause_doubling)) : words_.title(risk.fault),
-          advice_.is_searched ? words_(study_.goal.contains(Demand::failover) ? kNoneInGoal : kNoRemedy)
-                              : ""};
-      if (risk.remedy) {
-        const Assessment& by = advice_.rows[*risk.remedy];
-        danger.price = add_remedy(*risk.remedy);
-        danger.remedy = page_.remedies[*danger.price].name;
-        if (cell.worst->is_in_pods && cell.has_split_brain() && by.is_available() && !focus_.single_point &&
-            by.cells[risk.fault].ending() < Ending::degraded && urged.insert(*risk.remedy).second)
-          page_.lead +=
-              (page_.lead.ends_with('.') ? " " : "") +
-              words_(kAlsoUse, words_.ending(*cell.worst), danger.remedy, page_.remedies[*danger.price].price,
-                     present_ == advice_.focus ? Text{} : kAlsoWord);
-        if (is_pause && by.pause_doubling)
-          danger.remedy = words_(kRemedyUpTo, danger.remedy, Wording::at_least(by.pause_doubling));
-        else if (by.cells[risk.fault].ending() >= Ending::degraded)
-          danger.remedy = words_(kRemedyEnds, danger.remedy, words_.ending(*by.cells[risk.fault].worst));
-      }
-      page_.dangers.push_back(std::move(danger));
-    }
   }
 
   void add_alternatives() {
@@ -287,7 +208,7 @@ class PageMaker {
           {words_(role),
            is_main ? candidate.strategy +
                          (candidate.timeouts.empty() ? "" : ", " + candidate.timeouts.front().second)
-           : differs() && !candidate.is_variation && !advice_.usual ? words_.setting(candidate)
+           : differs() && !candidate.is_variation && !advice_.usual ? candidate.label
                                                                     : words_.difference(r)});
     }
   }
@@ -358,7 +279,7 @@ class PageMaker {
                                    worse = worse_faults(own, focus_, study_);
     std::vector<std::size_t> harmful, well;
     for (std::size_t f = 0; f < study_.faults.size(); ++f)
-      if (!study_.faults[f].is_aside && focus_.cells[f].worst &&
+      if (!study_.faults[f].is_aside && focus_.cells[f].worst && concerns(study_.faults[f], focus_, study_) &&
           std::ranges::count(better, f) + std::ranges::count(worse, f) == 0)
         (focus_.cells[f].ending() >= Ending::degraded ? harmful : well).push_back(f);
     std::ranges::stable_sort(harmful, std::greater{},
@@ -382,13 +303,23 @@ class PageMaker {
                    {words_(kFoldMethod), method}};
     for (auto& [title, endings] : words_.shown_faults())
       page_.folds.insert(page_.folds.end() - 2, {title, std::move(endings)});
+    page_.folds.insert(page_.folds.begin(),
+                       {words_(kFoldTimes),
+                        page_.details.empty() ? std::vector<std::string>{} : std::vector{page_.details}});
     for (const clusters::ReportField& field : page_.fields)
       if (!field.assumption.empty()) assumptions.push_back(field.assumption);
-    if (!advice_.is_searched && !page_.dangers.empty()) page_.closing.push_back(words_(kUnconfirmed));
+    // Without a verdict, no rate counts.
+    if (!rules_of(study_).has_resolver) page_.folds = {{words_(kFoldUntested), words_.not_tested()}};
+    if (present_ && !advice_.usual) page_.closing.push_back(words_(kNoHunt));
+    const std::size_t further = page_.further_risks.size();
+    if (!advice_.is_searched && page_.risks.size() + further > 0)
+      page_.closing.push_back(words_(kUnconfirmed));
     page_.closing.push_back(
         words_(kTestedOn, page_.title) +
-        (assumptions.empty() ? "" : words_(kAssumedList, fmt::to_string(fmt::join(assumptions, ", ")))));
-    page_.closing.push_back(words_(kUntestedList, terms_.untested));
+        (assumptions.empty() ? "" : words_(kAssumedList, fmt::to_string(fmt::join(assumptions, ", ")))) +
+        words_(kUntestedList, terms_.untested));
+    page_.more =
+        words_(kMoreInDetails, further == 0 ? "" : words_(kWithFurther, words_(kFurtherRisks, further)));
   }
 
   const Advice& advice_;
@@ -411,6 +342,12 @@ std::string Page::verdict_text() const {
   std::string text;
   for (const Span& span : verdict) text += span.text;
   return text;
+}
+
+std::vector<std::string> Page::paragraphs() const {
+  std::vector<std::string> all = leads;
+  all.push_back(summary);
+  return all;
 }
 
 std::vector<Page::Option> Page::options() const {

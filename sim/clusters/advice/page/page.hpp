@@ -29,15 +29,13 @@ struct Page {
   struct Change {
     std::string title, before, after;
   };
-  /// A setting, and what speaks against it: in short, and in full.
+  /// A setting, and the sentences that speak against it.
   struct Option {
-    std::string name, price, whole_price{};
+    std::string name, price;
   };
+  /// Sentences about a fault that ends badly, and about its remedy. `remedy` may be empty.
   struct Danger {
-    Rank rank = Rank::unharmed;
-    std::string harm, title, remedy{};
-    /// Position in `remedies`.
-    std::optional<std::size_t> price{};
+    std::string harm, remedy{};
   };
   struct Column {
     std::string role, setting;
@@ -82,13 +80,15 @@ struct Page {
   Language language = Language::english;
   std::string kind{}, title{};
   std::vector<Span> verdict{};
-  /// Paragraphs before the lines to paste, and after them.
-  std::string lead{}, summary{};
+  /// The paragraphs before the lines to paste.
+  std::vector<std::string> leads{};
+  /// The gain and the price of the settings, and the further figures for the details.
+  std::string summary{}, details{};
   std::vector<clusters::ReportField> fields{};
   Fix fix{};
   std::vector<Change> better{}, worse{};
-  /// The risks that remain with the recommendation, the worst first.
-  std::vector<Danger> dangers{};
+  /// The risks that remain with the recommendation, the worst first: at most three main ones, and all others.
+  std::vector<Danger> risks{}, further_risks{};
   std::vector<Option> remedies{}, rejected{};
   /// The main ones come first: the user's settings if they differ, and then the recommended ones.
   std::vector<Column> columns{};
@@ -98,25 +98,31 @@ struct Page {
   std::vector<Fold> folds{};
   /// Short paragraphs for the end of the text.
   std::vector<std::string> closing{};
+  /// The line about the details and the page, for a short text.
+  std::string more{};
   /// The command that shows the user's settings fail. May be empty.
   std::string watch{};
   /// The remedies that the page names, with their lines and steps.
   std::vector<Fix> remedy_fixes{};
 
   std::string verdict_text() const;
+  /// The leads and the summary.
+  std::vector<std::string> paragraphs() const;
   /// The remedies, and then the other rejected settings.
   std::vector<Option> options() const;
 };
 
 // Headings that all layouts share.
 inline constexpr Text kGetsBetter{"What gets better", "Qué mejora"},
-    kGetsWorse{"What gets worse", "Qué empeora"}, kStillWrong{"What still goes wrong", "Qué sigue fallando"},
+    kGetsWorse{"What gets worse", "Qué empeora"},
+    kStillWrong{"What can still go wrong", "Qué puede fallar todavía"},
     kOtherSettings{"What other settings cost", "Qué cuestan otros ajustes"},
-    kRemedyIs{"Remedy: {}", "Remedio: {}"}, kNothingChanges{"No tested fault.", "Ningún fallo probado."},
+    kFurtherRisks{"{0} further {0:risk|risks}", "{0} {0:riesgo|riesgos} más"},
+    kNothingChanges{"No tested fault.", "Ningún fallo probado."},
     kCopyLines{"Copy the lines", "Copiar las líneas"},
     kSideBySide{"{0} {0:fault|faults}, side by side", "{0} {0:fallo|fallos}, en paralelo"},
     kToApply{"To apply {}", "Para aplicar {}"},
-    kWatchYours{"Watch yours fail:", "Vea cómo fallan los suyos:"};
+    kWatchYours{"To watch your settings fail:", "Para ver cómo fallan sus ajustes:"};
 
 /// What a review knows beyond its runs.
 struct ReviewContext {
@@ -124,13 +130,15 @@ struct ReviewContext {
   std::function<Page::Fix(const Settings& settings)> fix_to{};
   /// The files have keys that were not understood, so the verdict must not call them safe.
   bool is_unsure = false;
+  /// Random cuts that split the user's cluster, but not one with the defaults. A clause. May be empty.
+  UserText unsafe_cuts{};
 };
 
 /// `program` begins the commands.
 Page page_of(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
              Language language, const ReviewContext& review = {});
 
-/// At most 36 lines of 80 columns, and the steps. Long lists are cut, unless `is_whole`.
+/// The verdict, the lines with their steps, and the main risks, in 80 columns. `is_whole` adds the details.
 std::string to_text(const Page& page, bool is_whole = false, bool colour = false);
 /// A file that opens without a network.
 std::string to_html(const Page& page);

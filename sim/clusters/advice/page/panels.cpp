@@ -22,18 +22,22 @@ void add_steps(const Page::Fix& fix, Json& panel) {
                          {"commands", step.commands}});
 }
 
-void add_remaining_risks(const Page& page, Json& card) {
-  Json dangers{{"title", kStillWrong.in(page.language)}},
-      options{{"title", kOtherSettings.in(page.language)}};
-  for (const Page::Danger& danger : page.dangers)
-    dangers["entries"].push(
-        {{"title", danger.title},
-         {"text",
-          danger.harm + (danger.price ? " · " + format(page.language, kRemedyIs, danger.remedy) : "")}});
+Json risks_panel(const std::string& title, const std::vector<Page::Danger>& dangers) {
+  Json panel{{"title", title}};
+  for (const Page::Danger& danger : dangers)
+    panel["entries"].push({{"title", danger.harm}, {"text", danger.remedy}});
+  return panel;
+}
+
+Json comparisons_card(const Page& page) {
+  Json card = Json::array(), options{{"title", kOtherSettings.in(page.language)}};
+  if (page.main_columns > 1)
+    card.push(changes_panel(kGetsBetter, page.better, page.language))
+        .push(changes_panel(kGetsWorse, page.worse, page.language));
   for (const Page::Option& option : page.options())
     options["entries"].push({{"title", option.name}, {"text", option.price}});
-  for (const Json& panel : {dangers, options})
-    if (panel.find("entries") != nullptr) card.push(panel);
+  if (options.find("entries") != nullptr) card.push(options);
+  return card;
 }
 
 Json bars_panel(const Page::Bars& limit, const Page& page) {
@@ -86,14 +90,12 @@ void add_matrix_panels(const Page& page, Json& report) {
 }  // namespace
 
 Json to_json(const Page& page) {
-  Json report = clusters::report_top(page.verdict, {page.lead, page.summary}, page.fields),
-       first = Json::array(), last = Json::array();
+  Json report = clusters::report_top(page.verdict, page.paragraphs(), page.fields), first = Json::array();
   if (!page.fix.lines.empty()) first.push({{"title", page.fix.heading}, {"lines", page.fix.lines}});
-  const bool has_changes = page.main_columns > 1;
-  if (has_changes)
-    first.push(changes_panel(kGetsBetter, page.better, page.language))
-        .push(changes_panel(kGetsWorse, page.worse, page.language));
-  add_remaining_risks(page, has_changes ? last : first);
+  if (!page.risks.empty()) first.push(risks_panel(format(page.language, kStillWrong), page.risks));
+  if (!page.further_risks.empty())
+    report["folds"].push(
+        risks_panel(format(page.language, kFurtherRisks, page.further_risks.size()), page.further_risks));
   report["cards"].push(first);
   if (!page.fix.lines.empty()) {
     Json steps{{"title", page.fix.steps_heading}};
@@ -103,10 +105,10 @@ Json to_json(const Page& page) {
   for (const Page::Bars& limit : page.limits)
     report["cards"].push(Json::array().push(bars_panel(limit, page)));
   add_matrix_panels(page, report);
-  report["cards"].push(last);
+  report["cards"].push(comparisons_card(page));
   for (const Page::Fix& fix : page.remedy_fixes) {
     Json fold{{"title", fix.heading}, {"lines", fix.lines}};
-    fold["steps"].push({{"text", fix.steps_heading + ":"}});
+    fold["steps"].push({{"text", fix.steps_heading}});
     add_steps(fix, fold);
     report["folds"].push(fold);
   }

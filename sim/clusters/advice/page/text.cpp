@@ -1,5 +1,7 @@
 // Lays a page out for a terminal.
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "sim/base/say.hpp"
@@ -9,17 +11,6 @@
 
 namespace netsplit::advice {
 namespace {
-
-constexpr std::ptrdiff_t kMostAnswerLines = 36;
-constexpr std::size_t kWholeList = 1000;
-constexpr Text kStepsInDetails{"{} (--details has the steps)", "{} (los pasos están en --details)"};
-constexpr Text kWhatHelps{"what helps", "qué ayuda"}, kPartOfList{"{} ({} of {})", "{} ({} de {})"};
-
-/// The entries of each list that the text shows.
-struct Room {
-  std::size_t changes, dangers, rejected;
-  bool has_command = true, has_gaps = true;
-};
 
 /// Breaks a command for a shell: before its flags, and within long words in single quotes.
 std::string continued_lines(const std::string& command) {
@@ -40,50 +31,56 @@ std::string continued_lines(const std::string& command) {
 
 class PageText {
  public:
-  PageText(const Page& page, const Room& room, bool colour) : page_(page), room_(room), colour_(colour) {}
+  PageText(const Page& page, bool colour) : page_(page), colour_(colour) {}
 
-  std::string text() const {
-    std::string remedies, closing, all;
-    for (const Page::Fix& fix : page_.remedy_fixes)
-      if (room_.dangers == kWholeList)
-        remedies += (remedies.empty() ? "" : "\n") + lines(fix, true) + steps(fix);
+  std::string text(bool is_whole) const {
+    std::string opening = paragraph(page_.verdict_text(), Ink::bold), closing;
+    for (const std::string& lead : page_.leads) opening += paragraph(lead);
     for (const std::string& text : page_.closing) closing += paragraph(text);
-    for (const std::string& block :
-         {paragraph(page_.verdict_text(), Ink::bold) + paragraph(page_.lead),
-          lines(page_.fix, page_.main_columns != 1), steps(page_.fix), paragraph(page_.summary), changes(),
-          dangers() + options(), remedies, closing + command()})
-      if (!block.empty()) all += (all.empty() || !room_.has_gaps ? "" : "\n") + block;
-    return all;
+    std::vector<std::string> blocks{
+        opening, lines(page_.fix) + steps(page_.fix),
+        paragraph(page_.summary) + risks(format(page_.language, kStillWrong), page_.risks)};
+    if (is_whole) {
+      blocks.insert(blocks.end(), {risks(format(page_.language, kFurtherRisks, page_.further_risks.size()),
+                                         page_.further_risks),
+                                   paragraph(page_.details), changes(), options()});
+      for (const Page::Fix& fix : page_.remedy_fixes) blocks.push_back(lines(fix) + steps(fix));
+    }
+    blocks.push_back(closing + (is_whole ? command() : paragraph(page_.more)));
+    std::erase(blocks, "");
+    return fmt::to_string(fmt::join(blocks, "\n"));
+  }
+
+ private:
+  std::string lines(const Page::Fix& fix) const {
+    std::string text = fix.lines.empty() ? "" : paragraph(fix.heading + ":");
+    for (const std::string& line : fix.lines) text += "  " + printable(line) + "\n";
+    return text;
   }
 
   std::string steps(const Page::Fix& fix) const {
     if (fix.lines.empty()) return "";
-    std::string text = paragraph(fix.steps_heading + ":");
+    std::string text = paragraph(fix.steps_heading);
     for (const Page::Step& step : fix.steps) {
-      TextPage out(colour_);
-      out.wrapped(printable(step.number.empty() ? step.text : step.number + " " + step.text), 3);
-      text += out.text();
+      text += paragraph(step.number.empty() ? step.text : step.number + " " + step.text, Ink::plain, 3);
       for (const std::string& command : step.commands) text += "     " + printable(command) + "\n";
     }
     return text;
   }
 
- private:
-  std::string lines(const Page::Fix& fix, bool has_heading) const {
-    std::string text = has_heading && !fix.lines.empty() ? paragraph(fix.heading + ":") : "";
-    for (const std::string& line : fix.lines) text += "  " + printable(line) + "\n";
-    return text;
-  }
-
-  std::string paragraph(const std::string& text, Ink ink = Ink::plain) const {
+  /// `indent` applies to all lines but the first.
+  std::string paragraph(const std::string& text, Ink ink = Ink::plain, std::size_t indent = 0) const {
     TextPage out(colour_);
-    if (!text.empty()) out.wrapped(printable(text.substr(0, text.find_last_not_of(' ') + 1)), 0, ink);
+    if (!text.empty()) out.wrapped(printable(text), indent, ink);
     return out.text();
   }
 
-  std::string heading(const Text& title, std::size_t shown, std::size_t all) const {
-    return shown < all ? format(page_.language, kPartOfList, title, shown, all)
-                       : format(page_.language, title);
+  std::string risks(const std::string& heading, const std::vector<Page::Danger>& dangers) const {
+    std::string text = dangers.empty() ? "" : paragraph(heading + ":");
+    for (const Page::Danger& danger : dangers)
+      text +=
+          paragraph("  - " + danger.harm + (danger.remedy.empty() ? "" : " ") + danger.remedy, Ink::plain, 4);
+    return text;
   }
 
   static std::string cell(const std::string& text) { return shorten(printable(text), 2 * kPageWidth); }
@@ -91,81 +88,35 @@ class PageText {
   std::string changes() const {
     TextRows rows;
     for (const auto& [title, list] :
-         {std::pair(kGetsBetter, &page_.better), std::pair(kGetsWorse, &page_.worse)})
-      for (std::size_t c = 0; c < std::min(room_.changes, list->size()); ++c) {
-        if (c == 0) rows.push_back({heading(title, room_.changes, list->size())});
-        rows.push_back({"  " + cell((*list)[c].title), (*list)[c].before, (*list)[c].after});
-      }
+         {std::pair(kGetsBetter, &page_.better), std::pair(kGetsWorse, &page_.worse)}) {
+      if (!list->empty()) rows.push_back({format(page_.language, title)});
+      for (const Page::Change& change : *list)
+        rows.push_back({"  " + cell(change.title), change.before, change.after});
+    }
     if (!rows.empty())
       rows.front().insert(rows.front().end(), {page_.columns[0].role, page_.columns[1].role});
     return wrapped_table(rows);
   }
 
-  std::string dangers() const {
-    TextRows rows;
-    for (std::size_t d = 0; d < std::min(room_.dangers, page_.dangers.size()); ++d) {
-      const Page::Danger& danger = page_.dangers[d];
-      if (d == 0)
-        rows.push_back({heading(kStillWrong, room_.dangers, page_.dangers.size()),
-                        danger.remedy.empty() ? "" : format(page_.language, kWhatHelps)});
-      rows.push_back({"  " + danger.harm + ": " + cell(danger.title), cell(danger.remedy)});
-    }
-    return wrapped_table(rows);
-  }
-
-  /// Each remedy that the text names comes with its price.
   std::string options() const {
-    TextRows rows;
-    const auto add = [&](const Page::Option& option) {
-      const std::string name = "  " + cell(option.name);
-      if (std::ranges::none_of(rows, [&](const auto& row) { return row.front() == name; }))
-        rows.push_back(
-            {name, printable(room_.dangers == kWholeList && !option.whole_price.empty() ? option.whole_price
-                                                                                        : option.price)});
-    };
-    for (std::size_t d = 0; d < std::min(room_.dangers, page_.dangers.size()); ++d)
-      if (const auto price = page_.dangers[d].price) add(page_.remedies[*price]);
-    const std::size_t most = rows.size() + room_.rejected;
-    for (const Page::Option& option : page_.rejected)
-      if (rows.size() < most) add(option);
-    if (rows.empty()) return "";
-    const bool hides_steps = room_.dangers != kWholeList && !page_.remedy_fixes.empty();
-    return paragraph(
-               format(page_.language, hides_steps ? kStepsInDetails : Text{"{}", "{}"}, kOtherSettings)) +
-           wrapped_table(rows);
+    std::vector<Page::Danger> entries;
+    for (const Page::Option& option : page_.options()) entries.push_back({option.name + ":", option.price});
+    return risks(format(page_.language, kOtherSettings), entries);
   }
 
   std::string command() const {
-    if (page_.watch.empty() || !room_.has_command) return "";
+    if (page_.watch.empty()) return "";
     return paragraph(format(page_.language, kWatchYours)) + continued_lines(printable(page_.watch));
   }
 
   const Page& page_;
-  Room room_;
   bool colour_;
 };
 
 }  // namespace
 
 std::string to_text(const Page& page, bool is_whole, bool colour) {
-  if (is_whole) return PageText(page, {kWholeList, kWholeList, kWholeList}, colour).text();
-  std::vector<Room> rooms{{4, 6, 9}, {4, 4, 9}, {4, 3, 4}, {4, 3, 3},
-                          {4, 3, 2}, {4, 2, 2}, {4, 2, 0}, {3, 1, 0}};
-  if (page.main_columns > 1) rooms.insert(rooms.end(), {{4, 0, 0}, {3, 0, 0}});
-  rooms.insert(rooms.end(), {{3, 2, 0, false},
-                             {3, 1, 0, false},
-                             {3, 0, 0, false},
-                             {2, 0, 0, false},
-                             {2, 0, 0, false, false},
-                             {1, 0, 0, false, false}});
-  std::string text;
-  for (const Room& room : rooms) {
-    const PageText layout(page, room, colour);
-    text = layout.text();
-    if (std::ranges::count(text, '\n') <= kMostAnswerLines + std::ranges::count(layout.steps(page.fix), '\n'))
-      break;
-  }
-  return text;
+  return PageText(page, colour).text(is_whole);
 }
 
 }  // namespace netsplit::advice

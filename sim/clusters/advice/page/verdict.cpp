@@ -9,35 +9,34 @@
 namespace netsplit::advice {
 namespace {
 
-constexpr Text kCanGive{"Your settings can give ", "Sus ajustes pueden producir "},
-    kInFault{": {}. ", ": {}. "};
-constexpr Text kSafeBelow{"Your settings are safe if no pause exceeds {}. ",
-                          "Sus ajustes son seguros si ninguna pausa supera los {}. "},
-    kSafeAsTested{"Your settings are safe in the tested faults. ",
-                  "Sus ajustes son seguros con los fallos probados. "},
-    kLongerGives{"A longer one can give ", "Una más larga puede producir "},
-    kPauseGives{"A pause over {} can give ", "Una pausa de más de {} puede producir "};
-constexpr Text kOneFaultCan{"A single fault can ", "Un solo fallo puede "},
-    kStopCluster{"stop the whole cluster", "parar todo el clúster"},
-    kBlockCluster{"end the service", "dejar sin servicio"},
-    kWithSizes{"{}, with {} members", "{}, con {} miembros"};
-constexpr Text kAgainstManual{"Your settings go against the manual. ", "Sus ajustes contradicen el manual. "},
-    kItsReason{"Warning: {}. ", "Aviso: {}. "},
-    kMissGoal{"They miss your goal: {}. ", "No cumplen su objetivo: {}. "};
+constexpr Text kNotSafe{"Not safe: {}, ", "No es seguro: {}, "},
+    kOneFaultStops{"One fault can stop the service: {}, ", "Un solo fallo puede detener el servicio: {}, "},
+    kRestartSplits{"Restarts are not safe: {}, ", "Los reinicios no son seguros: {}, "},
+    kAlsoHarm{"Also, {}, {}.", "Además, {}, {}."}, kIfCuts{"if {}", "si {}"};
+constexpr Text kAgainstManual{"Not safe: your settings break a rule of the program's manual.",
+                              "No es seguro: sus ajustes incumplen una regla del manual del programa."},
+    kItsReason{"{}.", "{}."};
+constexpr Text kSafeBelow{"Your settings are safe if no pause exceeds {}",
+                          "Sus ajustes son seguros si ninguna pausa supera los {}"},
+    kSafeAsTested{"Your settings are safe in the tested faults",
+                  "Sus ajustes son seguros con los fallos probados"},
+    kUnsureBelow{"With the keys that were read, pauses must stay below {}",
+                 "Con las claves leídas, las pausas deben durar menos de {}"},
+    kUnsureAsTested{"With the keys that were read, no tested fault fails the review",
+                    "Con las claves leídas, los fallos probados no invalidan los ajustes"},
+    kButForRisks{", apart from the risks below", ", salvo por los riesgos que se indican abajo"};
+constexpr Text kWithSizes{"{} in a cluster of {} members", "{} en un clúster de {} miembros"};
+constexpr Text kMissGoal{"They miss your goal: {}.", "No cumplen su objetivo: {}."},
+    kAlsoMissGoal{"The settings also miss your goal: {}.", "Los ajustes tampoco cumplen su objetivo: {}."};
 constexpr Text kOnlyAssumed{
-    "Only an assumption {2}: pauses of {0}, which are tested with {1}. Give yours with --longest-pause. ",
-    "{2} se debe solo a un supuesto: pausas de {0}, que se prueban con {1}. Indique las suyas con --longest-pause. "};
-constexpr Text kCausesCode{"causes exit code 1", "El código de salida 1"},
-    kRejectsThem{"rejects them", "El rechazo"};
-constexpr Text kNeedsMargin{"Your longest pause is {}, so they must pass one of {}. ",
-                            "Su pausa más larga es de {}, así que deben superar una de {}. "};
-constexpr Text kAlsoGives{"Other faults give ", "Otros fallos producen "};
-constexpr Text kUnsureBelow{"With the keys that were read, pauses must stay below {}. ",
-                            "Con las claves leídas, las pausas deben durar menos de {}. "},
-    kUnsureAsTested{"With the keys that were read, no tested fault fails the review. ",
-                    "Con las claves leídas, los fallos probados no invalidan los ajustes. "};
-constexpr Text kPartOnly{"Only a part of the catalogue was run. ",
-                         "Solo se ha probado una parte del catálogo. "};
+    "netsplit assumes pauses of up to {0}, and tests one of {1} as a margin. If yours are shorter, give them with {2}.",
+    "netsplit supone pausas de hasta {0}, y prueba una de {1} como margen. Si las suyas son más cortas, indíquelas con {2}."};
+constexpr Text kNeedsMargin{"Your longest pause is {0}, and netsplit tests one of {1} as a margin.",
+                            "Su pausa más larga es de {0}, y netsplit prueba una de {1} como margen."};
+constexpr Text kFoundByHunt{"netsplit found this by trying random cuts.",
+                            "netsplit lo ha encontrado probando cortes al azar."};
+constexpr Text kPartOnly{"Only a part of the catalogue was run.",
+                         "Solo se ha probado una parte del catálogo."};
 
 bool is_own_restart_split(const Advice& advice, std::size_t row, std::size_t fault) {
   const Cell& cell = advice.rows[row].cells[fault];
@@ -53,6 +52,7 @@ struct MainHarms {
 MainHarms main_harms(const Advice& advice, std::size_t row) {
   MainHarms harms;
   for (const Risk& risk : risks_of(advice, row)) {
+    if (!concerns(advice.study.faults[risk.fault], advice.rows[row], advice.study)) continue;
     const bool is_pause = advice.study.faults[risk.fault].kind == FaultKind::pause;
     const auto note = [&](std::optional<std::size_t>& kind) { kind = kind.value_or(risk.fault); };
     if (counts_as_unsafe(advice, row, risk.fault))
@@ -62,19 +62,98 @@ MainHarms main_harms(const Advice& advice, std::size_t row) {
   return harms;
 }
 
-std::string lead_for(const MainHarms& harms, const Advice& advice, const Assessment& own,
-                     const Wording& words) {
-  const Study& study = advice.study;
-  std::string lead = study.is_partial ? words(kPartOnly) : "";
-  if (own.single_point && !own.failover) lead += words(terms_of(study).without_failover);
-  if (!own.candidate.warning.empty()) return lead + words(kItsReason, own.candidate.warning);
-  if (harms.pause && !harms.split)
-    return words(study.goal.contains(Demand::pause) ? kNeedsMargin : kOnlyAssumed,
-                 duration_text(study.longest_pause), duration_text(safe_pause(study.longest_pause)),
-                 advice.usual ? kCausesCode : kRejectsThem) +
-           lead;
-  return lead;
-}
+class VerdictMaker {
+ public:
+  VerdictMaker(const Advice& advice, std::size_t row, Language language, const ReviewContext& review)
+      : advice_(advice),
+        row_(row),
+        own_(advice.rows[row]),
+        language_(language),
+        words_(advice, language),
+        review_(review) {}
+
+  Verdict make() {
+    const Terms& terms = terms_of(advice_.study);
+    const MainHarms harms = main_harms(advice_, row_);
+    const bool is_warned = !own_.candidate.warning.empty();
+    if (own_.candidate.availability == Availability::needs_operator || !rules_of(advice_.study).has_resolver)
+      verdict_.spans.push_back({words_(terms.needs_operator)});
+    if (!review_.unsafe_cuts.empty()) {
+      add_harm(kNotSafe, hunted_risk(advice_, review_.unsafe_cuts, language_));
+      reasons_.push_back(words_(kFoundByHunt));
+    }
+    if (harms.split) add_fault(kNotSafe, *harms.split);
+    // A warning usually explains why one fault stops the cluster.
+    if (is_warned) add_single_point(kNotSafe);
+    if (harms.pause) add_fault(kNotSafe, *harms.pause);
+    if (harms.pause && !harms.split) reasons_.push_back(margin());
+    if (is_warned && verdict_.spans.empty()) verdict_.spans.push_back({words_(kAgainstManual)});
+    if (is_warned) reasons_.insert(reasons_.begin(), words_(kItsReason, own_.candidate.warning));
+    else add_single_point(kOneFaultStops);
+    if (harms.restart) add_fault(kRestartSplits, *harms.restart);
+    verdict_.restart = harms.restart;
+    if (verdict_.spans.empty()) add_pass();
+    else if (misses_goal()) reasons_.push_back(words_(kAlsoMissGoal, words_.missed(row_)));
+    if (own_.single_point && !own_.failover) reasons_.push_back(words_(terms.without_failover));
+    if (advice_.study.is_partial) reasons_.push_back(words_(kPartOnly));
+    verdict_.reasons = as_paragraph(reasons_);
+    return std::move(verdict_);
+  }
+
+ private:
+  bool misses_goal() const { return !own_.missed.empty() && rules_of(advice_.study).has_resolver; }
+
+  /// The first harm is the verdict, and begins with `opening`.
+  void add_harm(const Text& opening, const std::pair<std::string, std::string>& parts) {
+    if (verdict_.spans.empty())
+      verdict_.spans = {{words_(opening, parts.first)}, {parts.second, true}, {"."}};
+    else reasons_.push_back(words_(kAlsoHarm, parts.first, parts.second));
+  }
+
+  void add_fault(const Text& opening, std::size_t fault) {
+    add_harm(opening, words_.risk_parts(row_, fault));
+    verdict_.faults.push_back(fault);
+  }
+
+  void add_single_point(const Text& opening) {
+    if (!own_.single_point || std::ranges::count(verdict_.faults, own_.single_point->fault) > 0) return;
+    const auto& [fault, run] = *own_.single_point;
+    verdict_.faults.push_back(fault);
+    // The sentence about the operator has said it.
+    if (own_.candidate.availability == Availability::needs_operator) return;
+    const Cell& cell = own_.cells[fault];
+    const std::string when = words_.condition(fault);
+    const bool is_certain = cell.like_worst == cell.runs && cell.ending() == run.ending;
+    add_harm(opening, {own_.fragile_sizes.contains(0) ? when : words_(kWithSizes, when, run.members),
+                       subject_of(advice_.study.system).consequence(run, is_certain).in(language_)});
+  }
+
+  void add_pass() {
+    const bool is_unsure = review_.is_unsure;
+    std::string text = own_.pause_doubling
+                           ? words_(is_unsure ? kUnsureBelow : kSafeBelow, Wording::safe_limit(own_))
+                           : words_(is_unsure ? kUnsureAsTested : kSafeAsTested);
+    if (!words_.split_brains(row_).empty()) text += words_(kButForRisks);
+    verdict_.spans.push_back(
+        {as_paragraph({text + ".", misses_goal() ? words_(kMissGoal, words_.missed(row_)) : ""})});
+  }
+
+  std::string margin() const {
+    const Study& study = advice_.study;
+    return words_(study.goal.contains(Demand::pause) ? kNeedsMargin : kOnlyAssumed,
+                  duration_text(study.longest_pause), duration_text(safe_pause(study.longest_pause)),
+                  study.names.of(Field::longest_pause));
+  }
+
+  const Advice& advice_;
+  std::size_t row_;
+  const Assessment& own_;
+  Language language_;
+  Wording words_;
+  const ReviewContext& review_;
+  Verdict verdict_;
+  std::vector<std::string> reasons_;
+};
 
 }  // namespace
 
@@ -82,65 +161,20 @@ bool has_restart_risk(const Advice& advice, std::size_t row) {
   return main_harms(advice, row).restart.has_value();
 }
 
-std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& page, bool is_unsure) {
-  const Assessment& own = advice.rows[row];
-  const Wording words(advice, page.language);
-  const MainHarms harms = main_harms(advice, row);
-  std::optional<Outcome> shown;
-  const auto add = [&](const std::string& before, const std::string& harm, const std::string& after,
-                       const Outcome& run) {
-    page.verdict.insert(page.verdict.end(), {{before}, {harm, true}, {after}});
-    shown = shown.value_or(run);
-  };
-  const auto worst = [&](std::size_t fault) { return *own.cells[fault].worst; };
-  const bool needs_operator = own.candidate.availability == Availability::needs_operator;
-  if (needs_operator) page.verdict.push_back({words(terms_of(advice.study).needs_operator) + " "});
-  const auto add_split = [&](std::size_t fault) {
-    add(words(kCanGive), words.ending(worst(fault)), words(kInFault, words.title(fault)), worst(fault));
-  };
-  if (harms.split) add_split(*harms.split);
-  if (!own.candidate.warning.empty() && !harms.split) page.verdict.push_back({words(kAgainstManual)});
-  const std::string limit = Wording::at_least(own.pause_doubling);
-  const bool is_safe = page.verdict.empty() && !harms.restart && !own.single_point &&
-                       !(harms.pause && advice.study.goal.contains(Demand::pause));
-  if (is_safe)
-    page.verdict.push_back({words(own.pause_doubling ? (is_unsure ? kUnsureBelow : kSafeBelow)
-                                                     : (is_unsure ? kUnsureAsTested : kSafeAsTested),
-                                  Wording::at_least(with_margin(own.pause_doubling.value_or(0))))});
-  if (harms.pause)
-    add(words(is_safe ? kLongerGives : kPauseGives, limit), words.ending(worst(*harms.pause)), ". ",
-        worst(*harms.pause));
-  if (const auto& stop = own.single_point; stop && !needs_operator) {
-    const std::string title = words.title(stop->fault);
-    add(words(kOneFaultCan), words(stop->outcome.has_stopped ? kStopCluster : kBlockCluster),
-        words(kInFault,
-              own.fragile_sizes.contains(0) ? title : words(kWithSizes, title, stop->outcome.members)),
-        stop->outcome);
-  }
-  if (harms.restart && !harms.split) add_split(*harms.restart);
-  if (own.pause_doubling && !harms.pause && !is_safe)
-    page.verdict.insert(
-        page.verdict.end(),
-        {{words(kPauseGives, limit)}, {words.ending({.ending = Ending::unsafe_for_a_while}), true}, {". "}});
-  std::vector<std::size_t> named;
-  if (harms.pause) named.push_back(*harms.pause);
-  if (const auto fault = harms.split ? harms.split : harms.restart) named.push_back(*fault);
-  const Text& before_others = is_safe ? terms_of(advice.study).exceptions : kAlsoGives;
-  if (const std::string others = words.split_brains(row, named); !others.empty())
-    page.verdict.insert(page.verdict.end(), {{words(before_others)}, {others, true}, {". "}});
-  if (!own.missed.empty()) page.verdict.push_back({words(kMissGoal, words.missed(row))});
-  page.verdict.back().text.pop_back();
-  page.lead += lead_for(harms, advice, own, words);
-  if (const std::string outages = words.outages(row); row != advice.focus && !outages.empty())
-    page.lead += outages + " ";
-  return shown;
+std::pair<std::string, std::string> hunted_risk(const Advice& advice, const UserText& cuts,
+                                                Language language) {
+  return {format(language, kIfCuts, cuts),
+          subject_of(advice.study.system).consequence({.ending = Ending::unsafe_at_end}, false).in(language)};
+}
+
+Verdict verdict_on(const Advice& advice, std::size_t row, Language language, const ReviewContext& review) {
+  return VerdictMaker(advice, row, language, review).make();
 }
 
 std::string present_verdict(const Advice& advice, Language language) {
-  Page page{language};
-  if (const auto row = present_row(advice); row && advice.rows[*row].has_cost)
-    add_verdict(advice, *row, page);
-  return page.verdict_text();
+  const auto row = present_row(advice);
+  if (!row || !advice.rows[*row].has_cost) return "";
+  return Page{.language = language, .verdict = verdict_on(advice, *row, language).spans}.verdict_text();
 }
 
 }  // namespace netsplit::advice

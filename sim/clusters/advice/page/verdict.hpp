@@ -5,14 +5,27 @@
 
 namespace netsplit::advice {
 
-/// Sets the page's verdict, and adds to its lead. Returns the run that shows the first harm, if there is one.
-/// If `is_unsure`, it does not call the settings safe.
-std::optional<Outcome> add_verdict(const Advice& advice, std::size_t row, Page& page, bool is_unsure = false);
+struct Verdict {
+  std::vector<Page::Span> spans{};
+  /// The sentences that follow it. May be empty.
+  std::string reasons{};
+  /// The faults that both name, in their order.
+  std::vector<std::size_t> faults{};
+  /// The one among them that splits the cluster after a restart, although the defaults do not.
+  std::optional<std::size_t> restart{};
+};
+
+Verdict verdict_on(const Advice& advice, std::size_t row, Language language,
+                   const ReviewContext& review = {});
 
 /// The verdict on the present settings, as plain text. Empty if they have not been run.
 std::string present_verdict(const Advice& advice, Language language);
 
 /// Whether the row has a split brain after a restart that the defaults do not have.
 bool has_restart_risk(const Advice& advice, std::size_t row);
+
+/// The condition and the consequence of random cuts that split the cluster.
+std::pair<std::string, std::string> hunted_risk(const Advice& advice, const UserText& cuts,
+                                                Language language);
 
 }  // namespace netsplit::advice

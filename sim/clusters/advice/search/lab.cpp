@@ -54,6 +54,7 @@ std::optional<std::size_t> Lab::add(const Settings& settings) {
     plan.scenarios.push_back(prepared_.plan.scenarios[t]);
   }
   plan.sets = sets_of(settings, 0);
+  plan.study = to_json(sample);
   Problems problems;
   const auto prepared = batch::prepare(std::move(plan), registry_, problems);
   if (!prepared) return {};

@@ -113,8 +113,8 @@ std::string to_html(const Page& page) {
   for (const TitledList& fold : page.folds) folds += clusters::html_fold(fold.title, fold.items);
   return clusters::html_report(
       page.kind, page.title,
-      clusters::html_top(page.verdict, {fmt::to_string(fmt::join(page.leads, " "))}, page.fields,
-                         page.language) +
+      clusters::html_top(page.verdict, {fmt::to_string(fmt::join(page.leads, " ")), page.best_settings},
+                         page.fields, page.language) +
           lanes_html(page) + with_class("section", "card panels", ties_html(page) + settings_html(page)) +
           with_class("section", "card folds", folds),
       page.language);

@@ -13,8 +13,6 @@ namespace netsplit::incident {
 namespace {
 
 constexpr Text kIncidentIn{"Incident in {0} {0:log|logs}", "Incidente en {0} {0:registro|registros}"},
-    kSimplestIs{"The simplest explanation is {} at about {}.",
-                "La explicación más sencilla es {} hacia las {}."},
     kCannotTell{"These logs cannot tell what failed.", "Estos registros no permiten saber qué falló."},
     kTiesHeading{"{0} {0:fault fits|faults fit equally well}",
                  "{0} {0:fallo encaja|fallos encajan igual de bien}"},
@@ -22,20 +20,10 @@ constexpr Text kIncidentIn{"Incident in {0} {0:log|logs}", "Incidente en {0} {0:
     kNothingPasses{"nothing passes", "no llega ningún mensaje"},
     kTheSame{"as with your settings", "como con sus ajustes"},
     kInItsLog{"The log of {} would show this: {}", "El registro de «{}» mostraría esto: {}"},
-    kWithChange{"With {0}, {1}.", "Con {0}: {1}."},
-    kIfWithChange{"{2}, then with {0}, {1}.", "{2}, con {0}: {1}."},
+    kSideMembers{"{} ({})", "{} ({})"}, kSidesAre{"The sides are {} and {}.", "Las partes son {} y {}."},
+    kOthersAre{"The other members are {}.", "Los demás miembros son {}."},
     kEffort{"{} lines were read, and {} runs were simulated.",
             "Se han leído {} líneas y simulado {} ejecuciones."};
-/// By FaultKind.
-constexpr Text kFaultNouns[] = {{"a crash", "una caída"},
-                                {"the end of a process", "el fin de un proceso"},
-                                {"a cut", "un corte"},
-                                {"a pause", "una pausa"},
-                                {"a partial cut", "un corte parcial"},
-                                {"a cut", "un corte"},
-                                {"a series of pauses", "una serie de pausas"},
-                                {"packet loss", "la pérdida de paquetes"},
-                                {"a planned leave", "una salida prevista"}};
 
 /// Members take the names of their files, if these are shorter and differ.
 std::vector<std::string> short_names(const Replay& replay) {
@@ -51,16 +39,19 @@ std::vector<std::string> short_names(const Replay& replay) {
 }
 
 void add_verdict(const Replay& replay, const ReplayWording& words, Page& page) {
-  for (const UserText& fact : replay.outcome)
-    if (page.verdict.empty()) page.verdict.push_back({fact.in(page.language) + " ", true});
-    else page.leads.push_back(fact.in(page.language));
-  const Faults faults = replay.finding == Finding::fits ? replay.best()->ties.front().faults : Faults{};
-  page.verdict.push_back(
-      {replay.finding == Finding::ties ? words.in(kCannotTell)
-       : faults.size() == 1
-           ? words.in(kSimplestIs, kFaultNouns[static_cast<std::size_t>(faults.front().kind)],
-                      logs::clock_text(faults.front().spans.front().start))
-           : words.finding()});
+  const std::vector<UserText>& harms = replay.outline.harms;
+  page.verdict.push_back({(replay.finding == Finding::ties ? words.in(kCannotTell) : words.finding()) +
+                          (harms.empty() ? "" : " ")});
+  for (const UserText& harm : harms)
+    if (page.verdict.size() == 1) page.verdict.push_back({harm.in(page.language), true});
+    else page.leads.push_back(harm.in(page.language));
+  std::ranges::copy(words.hints(), std::back_inserter(page.leads));
+  const auto sides = words.sides();
+  if (sides.size() == 1) page.leads.push_back(words.in(kOthersAre, sides.front().second));
+  if (sides.size() == 2)
+    page.leads.push_back(words.in(kSidesAre, words.in(kSideMembers, sides[0].first, sides[0].second),
+                                  words.in(kSideMembers, sides[1].first, sides[1].second)));
+  page.best_settings = words.best_settings();
 }
 
 void add_fields(const Replay& replay, const ReplayRequest& request, const ReplayWording& words, Page& page) {
@@ -110,7 +101,8 @@ void add_ties(const Replay& replay, const std::vector<std::string>& names, const
           {one.text.in(page.language),
            deciding ? words.in(kInItsLog, replay.incident.names[deciding->index()], one.sign) : ""});
   }
-  page.about_ties = {words.in(all.empty() ? kNoTieHeading : kTiesHeading, page.ties.size()), words.remarks()};
+  page.about_ties = {words.in(all.empty() ? kNoTieHeading : kTiesHeading, page.ties.size()),
+                     words.remarks(true)};
   if (all.size() > 1 && !deciding) page.about_ties.items.push_back(words.deciding_log());
 }
 
@@ -118,12 +110,9 @@ advice::Rank worst_rank(const WhatIf& row) {
   return row.endings.empty() ? advice::Rank::unharmed : advice::rank_of(row.endings.rbegin()->first.ending);
 }
 
-/// The first change without a loss also goes below the verdict.
 void add_settings(const Replay& replay, const ReplayWording& words, Page& page) {
-  bool has_remedy = false;
   for (const WhatIfTable& table : replay.what_if) {
-    const std::string condition = words.condition(table);
-    page.conditions.push_back(condition.substr(0, condition.rfind(':')));
+    page.conditions.push_back(words.condition(table));
     for (std::size_t r = 0; r < table.rows.size(); ++r) {
       const WhatIf& row = table.rows[r];
       if (r == page.rows.size()) page.rows.push_back({words.change(row)});
@@ -131,15 +120,9 @@ void add_settings(const Replay& replay, const ReplayWording& words, Page& page) 
                                   ? Page::Cell{{}, {words.in(kTheSame)}}
                                   : Page::Cell{worst_rank(row), words.endings(row)};
       page.rows[r].cells.push_back(cell);
-      if (r > 0 && cell.rank == advice::Rank::unharmed && !cell.endings.empty() &&
-          !std::exchange(has_remedy, true))
-        page.leads.push_back(words.in(condition.empty() ? kWithChange : kIfWithChange, row.change,
-                                      cell.endings.front(), page.conditions.back()));
     }
   }
   page.notes = words.after_tables();
-  if (const std::string first = words.before_tables(); !first.empty())
-    page.notes.insert(page.notes.begin(), first);
 }
 
 }  // namespace

@@ -49,6 +49,8 @@ struct Page {
   std::string kind{}, title{};
   std::vector<clusters::VerdictSpan> verdict{};
   std::vector<std::string> leads{};
+  /// The best other setting. May be empty.
+  std::string best_settings{};
   std::vector<clusters::ReportField> fields{};
   Period axis{};
   std::vector<Lane> lanes{};

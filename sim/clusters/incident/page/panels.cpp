@@ -55,7 +55,8 @@ Json settings_panel(const Page& page) {
 }  // namespace
 
 Json to_json(const Page& page) {
-  Json report = clusters::report_top(page.verdict, {fmt::to_string(fmt::join(page.leads, " "))}, page.fields),
+  Json report = clusters::report_top(
+           page.verdict, {fmt::to_string(fmt::join(page.leads, " ")), page.best_settings}, page.fields),
        card = Json::array();
   if (!page.lanes.empty()) report["cards"].push(Json::array().push(lanes_panel(page)));
   Json ties{{"title", page.about_ties.title}, {"notes", page.about_ties.items}};

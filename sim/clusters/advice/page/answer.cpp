@@ -1,0 +1,257 @@
+#include "sim/clusters/advice/page/answer.hpp"
+
+#include <algorithm>
+
+#include "sim/base/invariant.hpp"
+#include "sim/clusters/advice/page/fix.hpp"
+#include "sim/clusters/advice/page/verdict.hpp"
+#include "sim/clusters/advice/subject.hpp"
+#include "sim/clusters/advice/wording.hpp"
+
+namespace netsplit::advice {
+namespace {
+
+constexpr Text kPasteInto{"Lines for {}", "Líneas para {}"},
+    kWithYours{"With your settings, {} {}.", "Con sus ajustes, {} {}."},
+    kOthersGive{"With your present settings, other faults give {}.",
+                "Con sus ajustes actuales, otros fallos producen {}."};
+constexpr Text kWithChange{"With this change, {} {}.", "Con este cambio, {} {}."},
+    kPausesAreSafe{"With this change, pauses of up to {} are safe.",
+                   "Con este cambio son seguras las pausas de hasta {}."},
+    kCutsAreSafe{"With this change, those cuts leave one cluster.",
+                 "Con este cambio, esos cortes dejan un solo clúster."},
+    kMeetsGoal{"With this change, the settings meet your goal.",
+               "Con este cambio, los ajustes cumplen su objetivo."},
+    kGetsWorseIn{"The price is that {}.", "El precio es que {}."};
+constexpr Text kSameInMore{"{0} more {0:fault|faults} can do the same.",
+                           "{0} {0:fallo más puede|fallos más pueden} hacer lo mismo."},
+    kIsNewRisk{"The change adds this risk.", "El cambio añade este riesgo."};
+constexpr Text kRaisesLimit{"With {}, that limit is {}", "Con {}, ese límite es de {}"},
+    kPreventsIt{"With {}, that does not happen", "Con {}, eso no ocurre"},
+    kEndsOtherwise{"With {}, {} instead.", "Con {}, en cambio, {}."}, kAtPrice{"{}, but {}.", "{}, pero {}."},
+    kNoRemedy{"No tested setting prevents that.", "Ningún ajuste probado lo evita."},
+    kNoneInGoal{"No tested setting within your goal prevents that.",
+                "Ningún ajuste probado lo evita dentro de su objetivo."};
+
+class AnswerMaker {
+ public:
+  AnswerMaker(const Advice& advice, std::optional<std::size_t> present, const ReviewContext& review,
+              Page& page)
+      : advice_(advice),
+        study_(advice.study),
+        focus_(advice.rows[advice.focus]),
+        present_(present),
+        review_(review),
+        page_(page),
+        words_(advice, page.language) {}
+
+  AnswerRows make() {
+    if (present_) verdict_ = verdict_on(advice_, *present_, page_.language, review_);
+    add_opening();
+    const std::optional<Risk> urgent = urgent_risk();
+    if (urgent) add_urgent_remedy(*urgent);
+    else if (differs())
+      page_.summary = as_paragraph({gain(advice_.focus), words_.main_times(advice_.focus, present_), loss()});
+    else if (advice_.is_recommended() || present_) page_.summary = words_.main_times(advice_.focus);
+    add_details();
+    add_risks(urgent);
+    if (!rows_.shown && !verdict_.faults.empty())
+      rows_.shown = advice_.rows[*present_].cells[verdict_.faults.front()].worst;
+    std::erase(page_.leads, "");
+    INVARIANT(page_.risks.size() <= kMostMainRisks, "an answer has few risks");
+    return std::move(rows_);
+  }
+
+ private:
+  bool differs() const { return present_ && *present_ != advice_.focus; }
+
+  void add_opening() {
+    page_.verdict = present_ ? verdict_.spans : std::vector<Page::Span>{{words_.headline()}};
+    const bool is_safe = present_ && verdict_.faults.empty() && !differs();
+    page_.leads = {as_paragraph({verdict_.reasons, is_safe ? words_.lost_writes(advice_.focus) : ""})};
+    if (!rules_of(study_).has_resolver) return;
+    const std::string headline = present_ && !advice_.usual ? words_.headline() : "";
+    if (!advice_.is_recommended() && (!advice_.usual || advice_.finding != Finding::untested))
+      page_.leads.push_back(as_paragraph({headline, words_.explanation()}));
+    if (!advice_.is_recommended() || advice_.usual) return;
+    page_.leads.push_back(as_paragraph({headline, present_ ? "" : words_.promise()}));
+    page_.fix =
+        fix_with(words_(kPasteInto, terms_of(study_).settings_file),
+                 configuration_lines(focus_.candidate, study_), procedure_of_focus(advice_), page_.language);
+  }
+
+  /// A review whose settings pass the rule has no fix. The remedy of this risk then takes its place.
+  std::optional<Risk> urgent_risk() const {
+    if (!advice_.usual || differs()) return {};
+    for (const Risk& risk : risks_of(advice_)) {
+      const bool is_own = rules_of(study_).has_resolver
+                              ? risk.fault == verdict_.restart && !focus_.single_point
+                              : !is_usual(advice_, advice_.focus, risk.fault);
+      if (is_own && risk.remedy && advice_.rows[*risk.remedy].is_available() &&
+          advice_.rows[*risk.remedy].cells[risk.fault].ending() < Ending::degraded)
+        return risk;
+    }
+    return {};
+  }
+
+  void add_urgent_remedy(const Risk& risk) {
+    const std::size_t row = risk.remedy.value();
+    const Cell& cell = focus_.cells[risk.fault];
+    if (risk.fault != verdict_.restart)
+      page_.leads.push_back(words_(kWithYours, words_.consequence(cell), words_.condition(risk.fault)));
+    add_remedy(row);
+    page_.fix = page_.remedy_fixes.back();
+    page_.remedy_fixes.pop_back();
+    page_.summary = as_paragraph({gain_in(row, risk.fault), words_.price(advice_.focus, row)});
+    rows_.shown = cell.worst;
+  }
+
+  std::string gain_in(std::size_t row, std::size_t fault) const {
+    const Assessment& after = advice_.rows[row];
+    if (study_.faults[fault].kind == FaultKind::pause && after.pause_doubling)
+      return words_(kPausesAreSafe, Wording::safe_limit(after));
+    return words_(kWithChange, words_.consequence(after.cells[fault]), words_.condition(fault));
+  }
+
+  /// Says what becomes of the first harm of the verdict that the row makes better.
+  std::string gain(std::size_t row) const {
+    const Assessment &before = advice_.rows[*present_], &after = advice_.rows[row];
+    if (!review_.unsafe_cuts.empty()) return words_(kCutsAreSafe);
+    for (const std::size_t f : verdict_.faults)
+      if (after.cells[f].worst && (after.cells[f].ending() < before.cells[f].ending() ||
+                                   after.pause_doubling > before.pause_doubling))
+        return as_paragraph({gain_in(row, f), after.cells[f].worst->lost == after.lost && after.lost
+                                                  ? ""
+                                                  : words_.lost_writes(row)});
+    return !before.missed.empty() && after.missed.empty() ? words_(kMeetsGoal) : "";
+  }
+
+  /// The worst fault that the change makes worse. The risks name those with a split brain or a loss.
+  std::string loss() const {
+    for (const std::size_t f : worse_faults(advice_.rows[*present_], focus_, study_))
+      if (const Cell& cell = focus_.cells[f]; cell.ending() < Ending::degraded || is_common(advice_, f))
+        return words_(kGetsWorseIn, words_.worse_clause(*present_, advice_.focus, f));
+    return "";
+  }
+
+  void add_details() {
+    const std::string others = differs() ? words_.split_brains(*present_, verdict_.faults) : "";
+    page_.details = as_paragraph({page_.summary.empty() ? words_.main_times(advice_.focus) : "",
+                                  words_.further_times(advice_.focus),
+                                  others.empty() ? "" : words_(kOthersGive, others)});
+  }
+
+  Page::Fix fix_to(const Candidate& remedy, const std::string& heading) const {
+    if (review_.fix_to) return review_.fix_to(remedy.settings);
+    const Subject& subject = subject_of(study_.system);
+    return fix_with(heading, subject.changed_lines(remedy, focus_.candidate, study_),
+                    subject.key_changes(remedy.settings, &focus_.candidate.settings, study_).procedure(),
+                    page_.language);
+  }
+
+  void add_remedy(std::size_t row) {
+    const std::string name = words_.difference(row);
+    if (std::ranges::count(page_.remedies, name, &Page::Option::name) > 0) return;
+    rows_.remedies.push_back(row);
+    page_.remedies.push_back({name, words_.price(advice_.focus, row, study_.faults.size())});
+    page_.remedy_fixes.push_back(fix_to(advice_.rows[row].candidate, words_(kToApply, name)));
+  }
+
+  bool has_pause_limit(std::size_t fault) const {
+    return study_.faults[fault].kind == FaultKind::pause && focus_.cells[fault].has_split_brain() &&
+           focus_.pause_doubling;
+  }
+
+  /// Each remedy comes with the first part of its price.
+  std::string remedy_text(const Risk& risk) const {
+    if (!risk.remedy)
+      return advice_.is_searched ? words_(study_.goal.contains(Demand::failover) ? kNoneInGoal : kNoRemedy)
+                                 : "";
+    const Assessment& by = advice_.rows[*risk.remedy];
+    const std::string name = words_.difference(*risk.remedy);
+    const std::vector<std::string> price = words_.price_clauses(advice_.focus, *risk.remedy);
+    const bool moves_limit = has_pause_limit(risk.fault) && by.pause_doubling;
+    if (!moves_limit && by.cells[risk.fault].ending() >= Ending::degraded)
+      return as_paragraph({words_(kEndsOtherwise, name, words_.consequence(by.cells[risk.fault])),
+                           price.empty() ? "" : words_(kGetsWorseIn, price.front())});
+    const std::string effect =
+        moves_limit ? words_(kRaisesLimit, name, Wording::safe_limit(by)) : words_(kPreventsIt, name);
+    return price.empty() ? effect + "." : words_(kAtPrice, effect, price.front());
+  }
+
+  /// One sentence can stand for both risks.
+  bool are_alike(const Risk& one, const Risk& other) const {
+    const auto kind = [&](const Risk& risk) {
+      const Cell& cell = focus_.cells[risk.fault];
+      return std::tuple(cell.ending(), cell.has_two_writers, risk.remedy, study_.faults[risk.fault].needs,
+                        has_pause_limit(risk.fault));
+    };
+    return kind(one) == kind(other);
+  }
+
+  /// Whether the opening has already named the risk, and all that helps.
+  bool is_said(const Risk& risk) const {
+    const std::optional<Evidence>& flaw = focus_.unsafe ? focus_.unsafe : focus_.single_point;
+    if (!advice_.is_recommended() && flaw && flaw->fault == risk.fault) return true;
+    return !differs() && !risk.remedy && std::ranges::count(verdict_.faults, risk.fault) > 0;
+  }
+
+  /// All pauses with a split brain share one entry.
+  std::vector<Risk> listed_risks() const {
+    std::vector<Risk> risks;
+    bool has_pause = false;
+    for (const Risk& risk : risks_of(advice_))
+      if (concerns(study_.faults[risk.fault], focus_, study_) &&
+          !(has_pause_limit(risk.fault) && std::exchange(has_pause, true)))
+        risks.push_back(risk);
+    // Without a verdict, nothing else points at the risks of the user's own settings.
+    if (!rules_of(study_).has_resolver)
+      std::ranges::stable_sort(
+          risks, {}, [&](const Risk& risk) { return is_usual(advice_, advice_.focus, risk.fault); });
+    return risks;
+  }
+
+  void add_risks(const std::optional<Risk>& urgent) {
+    for (const UserText& cuts : advice_.hunted) {
+      const auto [when, what] = hunted_risk(advice_, cuts, page_.language);
+      page_.risks.push_back({as_sentences({when + ", " + what}), words_(kNoRemedy)});
+    }
+    std::vector<Risk> risks = listed_risks();
+    std::erase_if(risks, [&](const Risk& risk) { return urgent && risk.remedy == urgent->remedy; });
+    const auto is_main = [&](const Risk& risk) { return !is_common(advice_, risk.fault) && !is_said(risk); };
+    for (auto risk = risks.begin(); risk != risks.end(); ++risk) {
+      if (risk->remedy) add_remedy(*risk->remedy);
+      const auto is_twin = [&](const Risk& other) { return is_main(other) && are_alike(*risk, other); };
+      const bool is_shown =
+          is_main(*risk) && page_.risks.size() < kMostMainRisks && std::none_of(risks.begin(), risk, is_twin);
+      const auto twins = is_shown ? std::count_if(std::next(risk), risks.end(), is_twin) : 0;
+      const bool is_new =
+          differs() && is_shown &&
+          focus_.cells[risk->fault].ending() > advice_.rows[*present_].cells[risk->fault].ending();
+      (is_shown ? page_.risks : page_.further_risks)
+          .push_back(
+              {as_paragraph({as_sentences({words_.risk(advice_.focus, risk->fault)}),
+                             twins > 0 ? words_(kSameInMore, twins) : "", is_new ? words_(kIsNewRisk) : ""}),
+               remedy_text(*risk)});
+    }
+  }
+
+  const Advice& advice_;
+  const Study& study_;
+  const Assessment& focus_;
+  std::optional<std::size_t> present_;
+  const ReviewContext& review_;
+  Page& page_;
+  Wording words_;
+  Verdict verdict_;
+  AnswerRows rows_;
+};
+
+}  // namespace
+
+AnswerRows add_answer(const Advice& advice, std::optional<std::size_t> present, const ReviewContext& review,
+                      Page& page) {
+  return AnswerMaker(advice, present, review, page).make();
+}
+
+}  // namespace netsplit::advice

@@ -1,0 +1,21 @@
+#pragma once
+// The top of a page: the verdict, the change, its gain and its price, and the risks that remain.
+
+#include "sim/clusters/advice/page/page.hpp"
+
+namespace netsplit::advice {
+
+inline constexpr std::size_t kMostMainRisks = 3;
+
+struct AnswerRows {
+  /// The rows of Page::remedies.
+  std::vector<std::size_t> remedies{};
+  /// The run that shows the first harm of the verdict.
+  std::optional<Outcome> shown{};
+};
+
+/// `present` is the row with the user's settings, if they are known.
+AnswerRows add_answer(const Advice& advice, std::optional<std::size_t> present, const ReviewContext& review,
+                      Page& page);
+
+}  // namespace netsplit::advice
