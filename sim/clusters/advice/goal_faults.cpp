@@ -12,7 +12,7 @@ namespace netsplit::advice {
 namespace {
 
 constexpr Text kGoalPause{"a member pauses for {} (your longest pause)",
-                          "un miembro se detiene {} (su pausa más larga)"},
+                          "un miembro se queda en pausa {} (su pausa más larga)"},
     kGoalCut{"{{part}} is cut off for {} (your longest cut)",
              "{{part}} queda aislada {} (su corte más largo)"},
     kRoleGoes{"all members with the role {} crash", "caen todos los miembros con el rol {}"};

@@ -17,21 +17,25 @@ constexpr Text kMoreFaults{"{0} more {0:fault|faults}", "{0} {0:fallo|fallos} m�
     kBothKinds{"{}, and {}", "{}, y {}"};
 constexpr Text kIfFault{"if {}", "si {}"}, kInNamedFault{"in the fault “{}”", "con el fallo «{}»"},
     kIfKubernetes{"if you use Kubernetes and {}", "si usa Kubernetes y {}"},
-    kIfPauseOf{"if a member pauses for {}", "si un miembro se detiene {}"},
-    kIfPauseOver{"if a member pauses for more than {}", "si un miembro se detiene más de {}"};
-constexpr Text kLongestIsNoFailover{"The longest outage is not a failover: it lasts {} {}.",
-                                    "La parada más larga no es un relevo: dura {} {}."},
+    kIfPauseOf{"if a member pauses for {}", "si un miembro se queda en pausa {}"},
+    kIfPauseOver{"if a member pauses for more than {}", "si un miembro se queda en pausa más de {}"};
+constexpr Text kOutlastsFailover{"{1}, the outage lasts up to {0}, which is longer than a failover",
+                                 "{1}, la parada dura hasta {0}, más que un relevo"},
+    kOutageLasts{"{1}, the outage lasts up to {0}", "{1}, la parada dura hasta {0}"},
     kOutageUntilRepair{"The outage lasts until a repair in {0} {0:fault|faults} ({1}).",
                        "La parada dura hasta una reparación en {0} {0:fallo|fallos} ({1})."},
     kLongestThatEnds{"The longest outage that ends by itself lasts {} {}.",
                      "La parada más larga que termina por sí sola dura {} {}."};
 constexpr Text kHasMargin{"The limits of pauses and cuts have a margin.",
                           "Los límites de las pausas y de los cortes llevan un margen."};
+constexpr Text kWriteAgainstBest{"a write takes {}, and {} with the fastest tested settings",
+                                 "una escritura tarda {}, y {} con los ajustes probados más rápidos"};
+constexpr Text kLosesAside{
+    "The verdict leaves out one rare case: confirmed writes can be lost {}.",
+    "El veredicto deja fuera un caso poco frecuente: pueden perderse escrituras confirmadas {}."};
 constexpr Text kInRolloutOnly{"During a rollout", "Durante un despliegue"};
 constexpr Text kAlsoLoses{"{}, and {} of lost writes", "{}, y {} de escrituras perdidas"},
     kOnlyShown{"Not counted in the verdict: {}", "No cuenta en el veredicto: {}"};
-
-bool awaits_repair(const Assessment& row) { return std::ranges::any_of(row.cells, &Cell::awaits_repair); }
 
 }  // namespace
 
@@ -130,7 +134,11 @@ std::pair<Limit, Limit> Wording::limits(std::size_t row) const {
 std::string Wording::lost_writes(std::size_t row) const {
   const Assessment& own = advice_.rows[row];
   const Terms& terms = terms_of(advice_.study);
-  return format(language_, own.lost ? terms.loses : terms.loses_none, at_most(own.lost));
+  if (own.lost || terms.loses_none.empty()) return format(language_, terms.loses, at_most(own.lost));
+  for (std::size_t f = 0; f < own.cells.size(); ++f)
+    if (advice_.study.faults[f].is_aside && own.cells[f].worst && own.cells[f].worst->lost)
+      return format(language_, kLosesAside, condition(f));
+  return format(language_, terms.loses_none);
 }
 
 std::string Wording::main_times(std::size_t row, std::optional<std::size_t> before) const {
@@ -144,13 +152,15 @@ std::string Wording::main_times(std::size_t row, std::optional<std::size_t> befo
                                  : *std::ranges::min_element(advice_.rows, {}, [](const Assessment& other) {
                                      return std::pair(!other.latency, other.latency);
                                    });
-  if (own.writes_slower_than(faster)) clauses.push_back(write_clause(own, faster));
+  if (own.writes_slower_than(faster))
+    clauses.push_back(before ? write_clause(own, faster)
+                             : format(language_, kWriteAgainstBest, latency(own), latency(faster)));
   std::vector<std::string> sentences{as_sentences(clauses)};
   if (const auto& longest = own.longest_outage;
       longest && !rules_of(advice_.study).has_endless_faults &&
       longest->outcome.outage > own.failover.value_or(0) + kLeastDelay)
-    sentences.push_back(format(language_, awaits_repair(own) ? kLongestThatEnds : kLongestIsNoFailover,
-                               at_most(longest->outcome.outage), condition(longest->fault)));
+    sentences.push_back(as_sentences({format(language_, own.failover ? kOutlastsFailover : kOutageLasts,
+                                             at_most(longest->outcome.outage), condition(longest->fault))}));
   if (const auto [pause, cut] = limits(row); pause.stated > 0 || cut.stated > 0)
     sentences.push_back(format(language_,
                                cut.stated == 0    ? terms.keeps_in_pause

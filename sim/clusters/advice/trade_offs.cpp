@@ -33,7 +33,7 @@ constexpr Text kWithSetting{"The best safe setting is {}. With it, {}.",
     kButThen{"But {}.", "Pero {}."},
     kOnlyIfBrief{
         "Use that only if no member ever pauses for more than {}. To get its lines and steps, {}.",
-        "Úselo solo si ningún miembro se detiene nunca más de {}. Para obtener sus líneas y sus pasos, {}."};
+        "Úselo solo si ningún miembro se queda en pausa nunca más de {}. Para obtener sus líneas y sus pasos, {}."};
 
 }  // namespace
 

@@ -108,7 +108,8 @@ std::vector<std::string> yaml_lines(const Change& change, std::string_view befor
 std::vector<std::string> conf_lines(const DatabaseKey& key, const Change& change, std::string_view master) {
   const std::string& value = change.value;
   if (key.key == "appendonly")
-    return {"# Run CONFIG SET appendonly first. An edit and a restart lose all data.", "appendonly " + value};
+    return {"# Run CONFIG SET appendonly yes first. An edit and a restart lose all data.",
+            "appendonly " + value};
   if (key.key == "quorum") return {fmt::format("sentinel monitor {} <host> <port> {}", master, value)};
   if (key.parameter.starts_with("sentinel."))
     return {fmt::format("sentinel {} {} {}", key.key, master, value)};

@@ -15,21 +15,18 @@ constexpr StepForm kAllMembersUp{
     {"GET /cluster/members must list all members as Up. Each member logs its strategy and stable-after after “SBR started”.",
      "GET /cluster/members debe mostrar todos los miembros como Up. Cada miembro registra su estrategia y su stable-after tras «SBR started»."}};
 constexpr StepForm kWorkload[] = {
-    {kCondition,
-     kCluster,
-     {"minReadySeconds of a StatefulSet needs Kubernetes 1.25 or later.",
-      "minReadySeconds de un StatefulSet necesita Kubernetes 1.25 o posterior."}},
     {kChange,
      kCluster,
-     {"Set spec.minReadySeconds of the StatefulSet to {2}, before any rollout. This restarts no pod.",
-      "Ponga spec.minReadySeconds del StatefulSet a {2}, antes de cualquier despliegue. Esto no reinicia ningún pod."}},
+     {"A fast rollout at fixed addresses can run two singletons. On Kubernetes 1.25 or later, set spec.minReadySeconds of the StatefulSet to {2} now. This restarts no pod. Elsewhere, let each rollout wait {2} s after a member is Up.",
+      "Un despliegue rápido con direcciones fijas puede duplicar la instancia única. En Kubernetes 1.25 o posterior, ponga ya spec.minReadySeconds del StatefulSet a {2}. Esto no reinicia ningún pod. En otros entornos, haga que cada despliegue espere {2} s desde que un miembro está Up."}},
     {kCheck,
      kCluster,
-     {"kubectl get statefulset -o yaml must show the new value.",
-      "kubectl get statefulset -o yaml debe mostrar el valor nuevo."}},
+     {"On Kubernetes, kubectl get statefulset -o yaml must show the new value.",
+      "En Kubernetes, kubectl get statefulset -o yaml debe mostrar el valor nuevo."}},
     {kUndo,
      kCluster,
-     {"Set the former minReadySeconds again.", "Vuelva a poner el minReadySeconds anterior."}}};
+     {"On Kubernetes, set the former minReadySeconds again.",
+      "En Kubernetes, vuelva a poner el minReadySeconds anterior."}}};
 constexpr StepForm kMemberRollout[] = {
     {kCondition,
      kCluster,
@@ -46,12 +43,12 @@ constexpr StepForm kMemberRollout[] = {
 constexpr StepForm kMemberRestart[] = {
     {kCondition,
      kCluster,
-     {"Plan an outage. Data that is only in memory is lost, and new-cluster-enabled must not be off for this start.",
-      "Prevea una parada. Se pierden los datos que solo estén en memoria, y new-cluster-enabled no debe valer off en este arranque."}},
+     {"The service can be down for the restart. Data that is only in memory is lost. With Cluster Bootstrap, new-cluster-enabled must not be off.",
+      "El servicio puede estar parado durante el reinicio. Se pierden los datos que solo estén en memoria. Con Cluster Bootstrap, new-cluster-enabled no debe valer off."}},
     {kChange,
      kCluster,
-     {"Stop all members, and only then start them with the new file. A rolling update fails: a member with another provider or strategy refuses to join, and both sides of a partition must decide alike.",
-      "Pare todos los miembros, y solo entonces arránquelos con el archivo nuevo. Un despliegue gradual falla: un miembro con otro proveedor u otra estrategia se niega a unirse, y los dos lados de una partición deben decidir igual."}},
+     {"Stop all members, and only then start them with the new file. Do not use a rolling update: old and new members would follow different rules, or refuse each other.",
+      "Pare todos los miembros, y solo entonces arránquelos con el archivo nuevo. No use un despliegue gradual: los miembros antiguos y los nuevos seguirían reglas distintas, o se rechazarían entre sí."}},
     kAllMembersUp,
     {kUndo,
      kCluster,
@@ -74,8 +71,8 @@ constexpr StepForm kOfRole[] = {
 constexpr StepForm kOfQuorumSize[] = {
     {kCondition,
      kCluster,
-     {"The cluster must always have fewer than twice {2} members that count, also during a rollout.",
-      "El clúster debe tener siempre menos del doble de {2} miembros que cuenten, también durante un despliegue."}}};
+     {"The number of members must stay below twice the quorum of {2}, also during a rollout. With a role, only its members count.",
+      "El número de miembros debe ser siempre menor que el doble del cuórum de {2}, también durante un despliegue. Con un rol, solo cuentan sus miembros."}}};
 constexpr StepForm kOfBootstrap[] = {
     {kCondition,
      kCluster,

@@ -22,16 +22,16 @@ constexpr Text kSourceOfNobody{
     "{1} {1:línea|líneas} de {0} no {1:nombra|nombran} a su autor. Añada las líneas del arranque de ese nodo, o dé su nombre al archivo."};
 constexpr Text kSingletonsUnnamed{
     "netsplit cannot tell whether two singletons existed, because {0} {0:line about them names|lines about them name} no writer.",
-    "netsplit no puede saber si hubo dos instancias únicas, porque {0} {0:línea sobre ellas no nombra|líneas sobre ellas no nombran} a su autor."};
+    "netsplit no puede saber si hubo dos copias de la instancia única, porque {0} {0:línea sobre ellas no nombra|líneas sobre ellas no nombran} a su autor."};
 constexpr Text kSingletonsIncomplete{
     "netsplit cannot tell whether two singletons existed, because a file is incomplete.",
-    "netsplit no puede saber si hubo dos instancias únicas, porque un archivo está incompleto."};
+    "netsplit no puede saber si hubo dos copias de la instancia única, porque un archivo está incompleto."};
 constexpr Text kSingletonWithoutFormer{
     "netsplit cannot tell whether two singletons existed: {} started one at {}, and no line shows where it ran before.",
-    "netsplit no puede saber si hubo dos instancias únicas: {} arrancó una a las {}, y ninguna línea muestra dónde se ejecutaba antes."};
+    "netsplit no puede saber si hubo dos copias de la instancia única: {} arrancó una a las {}, y ninguna línea muestra dónde se ejecutaba antes."};
 constexpr Text kSingletonWithoutNext{
     "netsplit cannot tell whether two singletons existed: {} had one and was downed, and the log of {} is missing.",
-    "netsplit no puede saber si hubo dos instancias únicas: {} tenía una y fue dado de baja, y falta el registro de {}."};
+    "netsplit no puede saber si hubo dos copias de la instancia única: {} tenía una y fue dado de baja, y falta el registro de {}."};
 constexpr Text kShardsFailed{
     "Shards failed on {0} {1}, because they could not read or store their remembered entities. The entities of those shards did not run.",
     "Fallaron fragmentos en {0} {1}, porque no pudieron leer o guardar sus entidades recordadas. Las entidades de esos fragmentos no se ejecutaron."};

@@ -8,8 +8,8 @@
 namespace netsplit::incident {
 namespace {
 
-constexpr Text kSmallerSide{"the smaller side", "la parte menor"},
-    kLargerSide{"the larger side", "la parte mayor"}, kFirstSide{"side A", "la parte A"},
+constexpr Text kSmallerSide{"the smaller side", "la parte minoritaria"},
+    kLargerSide{"the larger side", "la parte mayoritaria"}, kFirstSide{"side A", "la parte A"},
     kSecondSide{"side B", "la parte B"}, kOtherMembers{"the other members", "los demás miembros"};
 /// These replace two rows in which the sides say the same of each other.
 constexpr std::pair<Kind, Text> kMutualEvents[] = {

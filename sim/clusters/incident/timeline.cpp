@@ -23,13 +23,13 @@ constexpr Text kRabbitPaused{"The logs show that RabbitMQ paused on {}.",
                              "Los registros muestran que RabbitMQ se detuvo en {}."};
 constexpr Text kTwoSingletons{
     "Two singletons existed for {}: {} started one at {}, while {} still had its own.",
-    "Hubo dos instancias únicas durante {}: «{}» arrancó una a las {}, cuando «{}» aún tenía la suya."};
+    "Hubo dos copias de la instancia única durante {}: «{}» arrancó una a las {}, cuando «{}» aún tenía la suya."};
 constexpr Text kStillTwo{
     "Two singletons may still be running: {1} started one at {2}, and no line shows that {3} stopped its own.",
-    "Puede que sigan activas dos instancias únicas: «{1}» arrancó una a las {2}, y ninguna línea muestra que «{3}» detuviera la suya."};
+    "Puede que sigan activas dos copias de la instancia única: «{1}» arrancó una a las {2}, y ninguna línea muestra que «{3}» detuviera la suya."};
 constexpr Text kSingletonGap{
     "No singleton ran for {0}: {3} stopped it, and {1} then started it.",
-    "No hubo instancia única durante {0}: «{3}» la detuvo, y después la arrancó «{1}»."};
+    "La instancia única estuvo parada {0}: «{3}» la detuvo, y después la arrancó «{1}»."};
 
 struct EventGroup {
   logs::Event event;

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <set>
 
+#include "sim/base/say.hpp"
 #include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/erlang/erlang.hpp"
 #include "sim/clusters/config/changes.hpp"
@@ -16,8 +17,10 @@ namespace {
 
 using config::Parameters;
 
-constexpr Text kSlowerReaction{"A longer timeout also delays the reaction to a real crash.",
-                               "Un plazo más largo también retrasa la reacción ante una caída real."},
+constexpr Text kSlowerFailover{"Each failover after a real crash then takes at least {} longer.",
+                               "Cada relevo tras una caída real tarda entonces al menos {} más."},
+    kSlowerNotice{"A dead host is then noticed about {} later.",
+                  "La caída de una máquina se nota entonces unos {} más tarde."},
     kNeedsLease{
         "That needs a lease service, and the runs assume that every side reaches it.",
         "Eso exige un servicio de concesiones, y las ejecuciones suponen que todas las partes lo alcanzan."},
@@ -30,7 +33,7 @@ constexpr Text kSlowerReaction{"A longer timeout also delays the reaction to a r
 
 struct OtherSettings {
   Parameters parameters;
-  Text price;
+  UserText price;
 };
 
 /// Returns the longest span that has an end, in seconds.
@@ -48,19 +51,20 @@ std::vector<OtherSettings> settings_to_try(const Incident& incident, const Model
   constexpr double kLongestTimeout = 180, kLongestHeartbeatPause = 15;  // seconds
   const Parameters& own = model.parameters;
   std::vector<OtherSettings> all{{own, {}}};
-  const auto add = [&](const Parameters& other, const Text& price = {}) {
+  const auto add = [&](const Parameters& other, const UserText& price = {}) {
     if (std::ranges::count(all, other, &OtherSettings::parameters) == 0) all.push_back({other, price});
   };
   const auto add_longer = [&](const char* parameter, double now, double seconds) {
+    const double rounded = 5 * std::ceil(seconds / 5);
     if (seconds > now && seconds <= kLongestTimeout)
-      add(config::with_value(own, parameter, fmt::format("{}s", 5 * std::ceil(seconds / 5))),
-          kSlowerReaction);
+      add(config::with_value(own, parameter, fmt::format("{}s", rounded)),
+          say(incident.is_erlang ? kSlowerNotice : kSlowerFailover, fmt::format("{:g} s", rounded - now)));
   };
   if (incident.is_erlang) {
     for (const double seconds : std::set{2 * model.detection(), std::min(2.5 * longest, kLongestTimeout)})
       add_longer(config::kTickTime, model.detection(), seconds);
     if (incident.has(Kind::expels) || incident.has(Kind::disconnects))
-      add(config::with_value(own, config::kPreventOverlap, "false"), kNamesDiffer);
+      add(config::with_value(own, config::kPreventOverlap, "false"), say(kNamesDiffer));
     return all;
   }
   // TCP can stay silent for as long again as a cut has lasted.
@@ -72,10 +76,10 @@ std::vector<OtherSettings> settings_to_try(const Incident& incident, const Model
   for (const Parameters& reset : config::single_resets(own, incident.members.size()))
     if (reset.of_strategy != own.of_strategy) add(reset);
   if (own.has_resolver() && std::ranges::count(incident.seen, Decision::down_all, &Observation::decision) > 0)
-    add(config::with_value(own, "split-brain.down-all-when-unstable", "off"), kUnstableSplits);
+    add(config::with_value(own, "split-brain.down-all-when-unstable", "off"), say(kUnstableSplits));
   add(config::with_strategy(own, "keep-majority"));
-  add(config::with_strategy(own, "lease-majority"), kNeedsLease);
-  if (incident.oldest) add(config::with_strategy(own, "keep-oldest"), kOldestDecides);
+  add(config::with_strategy(own, "lease-majority"), say(kNeedsLease));
+  if (incident.oldest) add(config::with_strategy(own, "keep-oldest"), say(kOldestDecides));
   return all;
 }
 
@@ -124,7 +128,11 @@ WhatIf try_settings(const OtherSettings& other, const Incident& incident, const 
   const Parameters& parameters = other.parameters;
   const std::size_t runs = incident.members.size() <= 12 ? std::clamp<std::size_t>(ties.size(), 10, 20) : 4;
   const config::Product product{incident.is_erlang ? config::Family::erlang : config::Family::pekko};
-  WhatIf row{config::changes_text(parameters, {product, ties.front().model.parameters}), {}};
+  const config::Settings present{product, ties.front().model.parameters};
+  WhatIf row{config::changes_text(parameters, present), {}};
+  if (const auto changes = config::changes_to(parameters, present);
+      !changes.empty() && config::can_recommend(changes, product))
+    row.rollout = config::procedure_for(changes, product).rollout;
   std::size_t repeating = 0;
   for (std::size_t r = 0; r < runs; ++r) {
     const Hypothesis& one = ties[r % ties.size()];

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/clusters/advice/outcomes.hpp"
+#include "sim/clusters/config/procedure.hpp"
 #include "sim/clusters/incident/search.hpp"
 
 namespace netsplit::incident {
@@ -28,7 +29,9 @@ struct WhatIf {
   /// In most runs, the members with a log report the same losses as in the logs.
   bool repeats_logs = false;
   /// What the change costs in other faults. Empty for a change that has no general price.
-  Text price{};
+  UserText price{};
+  /// What the change needs on a running cluster. Empty if its keys declare no steps.
+  std::optional<config::Rollout> rollout{};
 };
 
 /// The answers under one assumption about the faults whose end is unknown.

@@ -30,11 +30,11 @@ constexpr Text kTheSettings{"the settings", "los ajustes"},
 constexpr Text kCutSplit{"A network cut split the cluster {}.", "Un corte de red dividió el clúster {}."},
     kOneWayFits{"A cut in only one direction fits too.", "También encaja un corte en un solo sentido."};
 constexpr Text kAgreement{
-    "A simulation of {2:this fault|the first} repeats {0} of the {1} {1:observation|observations} in the logs.",
-    "Una simulación de {2:este fallo|la primera} repite {0} de las {1} {1:observación|observaciones} de los registros."},
+    "A simulation of {2:this fault|the first} reproduces {0} of the {1} {1:observation|observations} in the logs.",
+    "Una simulación de {2:este fallo|la primera} reproduce {0} de las {1} {1:observación|observaciones} de los registros."},
     kWholeAgreement{
-        "A simulation of {2:this fault|the first} repeats {1:the one observation|all {1} observations} in the logs.",
-        "Una simulación de {2:este fallo|la primera} repite {1:la única observación|las {1} observaciones} de los registros."},
+        "A simulation of {2:this fault|the first} reproduces {1:the one observation|all {1} observations} in the logs.",
+        "Una simulación de {2:este fallo|la primera} reproduce {1:la única observación|las {1} observaciones} de los registros."},
     kFewWriters{
         "Only {0} of the {1} members {0:has|have} a log, so more may have failed.",
         "Solo {0} de los {1} miembros {0:tiene|tienen} registro, así que puede haber fallado algo más."};
@@ -67,7 +67,7 @@ constexpr Text kMissedHeading{"In the logs, but not in the run", "En los registr
 constexpr Text kEndOpen{"No line shows when the fault ended",
                         "Ninguna línea muestra cuándo terminó el fallo"};
 constexpr Text kIfEnded{"If it ended at {}", "Si terminó a las {}"},
-    kIfLasted{"If it lasted", "Si persistió"}, kUnchanged{"unchanged", "sin cambios"};
+    kIfLasted{"If it never ended", "Si no llegó a terminar"}, kUnchanged{"unchanged", "sin cambios"};
 constexpr Text kTwoClusters{"two clusters", "dos clústeres"},
     kUndecided{"members stay unreachable", "quedan miembros inalcanzables"},
     kAllStop{"all members stop", "paran todos los miembros"},
@@ -81,16 +81,26 @@ constexpr Text kWouldKeep{"{0} would have kept {1}", "con {0} se habrían conser
     kAllMembers{"all members", "todos los miembros"},
     kAllConnections{"all connections", "todas las conexiones"},
     kWouldHelp{"{0} would have done better: {1}", "{0} habría dado mejor resultado: {1}"},
+    kWouldHarm{"Avoid {0}, which ended worse than your settings in some runs: {1}.",
+               "Evite {0}, que en algunas ejecuciones acabó peor que sus ajustes: {1}."},
     kNoneWouldHelp{"no tested setting would have done better",
                    "ningún ajuste probado habría dado mejor resultado"},
-    kNoneAlwaysHelps{"no tested setting would have done better in every run",
-                     "ningún ajuste probado habría dado mejor resultado en todas las ejecuciones"},
+    kNoneAlwaysHelps{"no tested setting would have helped reliably",
+                     "ningún ajuste probado habría ayudado con seguridad"},
     kInThisIncident{"In this incident", "En este incidente"};
 constexpr Text kTryReview{"Test a change against other faults with `review`.",
                           "Pruebe cada cambio frente a otros fallos con `review`."},
     kOpenChangedFile{
         "To test a change against other faults, open the changed settings file alone.",
         "Para probar un cambio frente a otros fallos, abra solo el archivo de ajustes modificado."};
+constexpr Text kKeepSettings{"Keep your settings, and look for the cause of the fault.",
+                             "Conserve sus ajustes, y busque la causa del fallo."},
+    kChangeIfAgain{"Look for the cause of the fault first. If you expect it again, change to {}.",
+                   "Busque primero la causa del fallo. Si prevé que se repita, cambie a {}."};
+/// By config::Rollout.
+constexpr Text kChangeNeeds[] = {{"That needs no restart.", "Eso no exige ningún reinicio."},
+                                 {"That needs a rolling restart.", "Eso exige un reinicio gradual."},
+                                 {"That needs a full restart.", "Eso exige un reinicio completo."}};
 constexpr Text kMoreIncidents{
     "The logs have {0} more {0:incident|incidents}. To replay {0:it|the last one}, {1}.",
     "Los registros tienen {0} {0:incidente|incidentes} más. Para reproducir {0:ese|el último}, {1}."};
@@ -311,7 +321,9 @@ std::string ReplayWording::review_hint() const {
 }
 
 std::string ReplayWording::best_settings() const {
-  std::vector<std::string> sentences, prices;
+  if (replay_.withholds_advice) return before_tables();
+  std::vector<std::string> sentences;
+  const WhatIfTable* helped = nullptr;
   for (const WhatIfTable& table : replay_.what_if) {
     const WhatIf &own = table.rows.front(), &best = best_row(table);
     if (own.endings.empty() || worst_of(own).first == Outcome{}) continue;
@@ -325,12 +337,25 @@ std::string ReplayWording::best_settings() const {
                    : in(kWouldHelp, best.change, ending(worst_of(best).first));
     const std::string when = condition(table);
     sentences.push_back(fmt::format("{}, {}.", when.empty() ? in(kInThisIncident) : when, clause));
-    if (&best != &own && std::ranges::count(prices, in(best.price)) == 0) prices.push_back(in(best.price));
+    if (&best != &own && helped == nullptr) helped = &table;
   }
-  if (!prices.empty()) prices.push_back(review_hint());
-  if (!sentences.empty() || replay_.withholds_advice) sentences.insert(sentences.begin(), before_tables());
-  sentences.insert(sentences.end(), prices.begin(), prices.end());
+  if (sentences.empty()) return "";
+  sentences.insert(sentences.begin(), before_tables());
+  sentences.push_back(helped == nullptr ? in(kKeepSettings) : advised_change(*helped));
   return advice::as_paragraph(sentences);
+}
+
+std::string ReplayWording::advised_change(const WhatIfTable& table) const {
+  const WhatIf &own = table.rows.front(), &best = best_row(table);
+  // A reader may choose a value between the present one and the best one.
+  const WhatIf* const worse = std::find_if(&own, &best, [&](const WhatIf& row) {
+    return !row.endings.empty() && worst_of(own).first < worst_of(row).first;
+  });
+  return advice::as_paragraph(
+      {in(kChangeIfAgain, best.change),
+       best.rollout ? in(kChangeNeeds[static_cast<std::size_t>(*best.rollout)]) : "",
+       best.price.in(language_),
+       worse == &best ? "" : in(kWouldHarm, worse->change, ending(worst_of(*worse).first)), review_hint()});
 }
 
 std::string ReplayWording::change(const WhatIf& row) const {

@@ -63,6 +63,8 @@ class ReplayWording {
   /// Says why there is no table, or that the end is unknown. May be empty.
   std::string before_tables() const;
   std::string review_hint() const;
+  /// The best change of a table, with its price. Requires one that is better than no change.
+  std::string advised_change(const WhatIfTable& table) const;
   UserText noted(const Text& text, Field field) const { return replay_.names.noted(say(text), field); }
   std::string ending(const Outcome& outcome) const;
 

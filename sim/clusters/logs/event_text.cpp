@@ -26,7 +26,7 @@ constexpr KindWords kKindWords[] = {
     {"reachable", {"{0} {1:reaches|reach} {2} again", "{0} {1:vuelve|vuelven} a alcanzar a {2}"}},
     {"delayed",
      {"{0} {1:continues|continue} after {3} without sending a heartbeat",
-      "{0} {1:continúa|continúan} tras {3} sin enviar latidos"}},
+      "{0} se {1:reanuda|reanudan} tras {3} sin enviar latidos"}},
     {"near-miss", {"{0} waited {3} for a heartbeat of {2}", "{0} {1:esperó|esperaron} {3} un latido de {2}"}},
     {"ignores-gossip",
      {"{0} {1:gets|get} gossip from the unreachable {2}",

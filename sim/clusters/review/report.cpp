@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 #include <algorithm>
 #include <cmath>
+#include <span>
 
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/page/fix.hpp"
@@ -47,15 +48,21 @@ constexpr Text kNoVerdict{
 constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"};
 constexpr Text kChangeLines{"Change {}", "Cambie {}"},
     kChangeAndAdd{"Change {}, and add the other keys", "Cambie {} y añada las demás claves"},
+    kChangeKernelKey{"Change {}, with the steps below. As a flag of the VM, the key reads",
+                     "Cambie {}, con los pasos de abajo. Como opción de la VM, la clave se escribe así"},
+    kRemoveFrom{"Remove this key from {}", "Quite esta clave de {}"},
     kAddLines{"Add these lines at the end of your settings", "Añada estas líneas al final de sus ajustes"},
     kChangeLive{"Change these settings with the steps below", "Cambie estos ajustes con los pasos de abajo"},
     kLinesOfFile{"{0}, {1:line|lines} {2}", "{0}, {1:línea|líneas} {2}"}, kAndLastOf{"{} and {}", "{} y {}"};
 constexpr Text kReadKeys{"netsplit read {0} {0:key|keys} from {1}.",
                          "netsplit ha leído {0} {0:clave|claves} de {1}."},
-    kIdleKeys{" {0:This key has|These keys have} no effect: {1}.",
-              " {0:Esta clave no tiene|Estas claves no tienen} efecto: {1}."},
-    kUnmodelledKeys{" It does not model {1}.", " No modela {1}."}, kAndMore{"{} and {} more", "{} y {} más"},
-    kStrictFails{" With --strict, the exit code is 1.", " Con --strict, el código de salida es 1."};
+    kIdleKey{" {} ({}) has no effect: {}.", " {} ({}) no tiene efecto: {}."},
+    kMoreIdleKeys{" {0} more {0:key has|keys have} no effect.",
+                  " {0} {0:clave más no tiene|claves más no tienen} efecto."},
+    kUnmodelledKeys{" netsplit does not model {}.", " netsplit no modela {}."},
+    kAndMore{"{} and {} more", "{} y {} más"},
+    kStrictFails{" With --strict, this verdict gives exit code 1.",
+                 " Con --strict, este veredicto da el código de salida 1."};
 constexpr Text kMayDiffer{
     "The files gave warnings, so your real cluster may behave differently.",
     "Los archivos han dado avisos, así que su clúster real puede comportarse de otro modo."};
@@ -165,10 +172,15 @@ advice::Page::Fix main_fix(const config::Parameters& to, const config::Settings&
   std::vector<config::Origin> places;
   for (const config::KeyNote& note : from.read)
     if (std::ranges::count(changes, note.key, &config::Change::key) > 0) places.push_back(note.origin);
+  const bool is_one_kernel_key = from.product.is_erlang() && changes.size() == 1 && !places.empty();
+  if (is_one_kernel_key && changes.front().removes_key)
+    return advice::fix_with(format(language, kRemoveFrom, places_text(places, language)),
+                            {changes.front().key}, procedure_to(to, from), language);
   std::string heading = format(language, kAddLines);
   // An edit of the file alone does not reach a running database, and can harm it.
   if (config::procedure_for(changes, from.product).rollout == config::Rollout::live)
-    heading = format(language, kChangeLive);
+    heading = is_one_kernel_key ? format(language, kChangeKernelKey, places_text(places, language))
+                                : format(language, kChangeLive);
   else if (!places.empty())
     heading = format(language, places.size() < changes.size() ? kChangeAndAdd : kChangeLines,
                      places_text(places, language));
@@ -218,6 +230,22 @@ void add_unread(const config::Settings& settings, const config::FieldNames& name
                   keys == 0 ? "" : format(language, kWithOtherKeys, keys), page);
 }
 
+/// Says how many keys were read, and names the first ones that do not count.
+std::string keys_text(const config::Settings& settings, const std::string& files, Language language) {
+  constexpr std::size_t kMostIdleKeys = 2;
+  const auto key_of = [](const config::KeyNote& note) { return shorten(note.key, kPageWidth - 2); };
+  std::string text = format(language, kReadKeys, settings.read.size(), files);
+  const std::size_t named = std::min(settings.no_effect.size(), kMostIdleKeys);
+  for (const config::KeyNote& note : std::span(settings.no_effect).first(named))
+    text += format(language, kIdleKey, key_of(note), config::place_text(note.origin), note.remark);
+  if (settings.no_effect.size() > named)
+    text += format(language, kMoreIdleKeys, settings.no_effect.size() - named);
+  std::vector<std::string> unmodelled;
+  std::ranges::transform(settings.not_modelled, std::back_inserter(unmodelled), key_of);
+  return unmodelled.empty() ? text
+                            : text + format(language, kUnmodelledKeys, first_two(unmodelled, language));
+}
+
 std::string with_count(const std::string& text, const Risk& risk, Language language) {
   return risk.harmed < risk.runs ? format(language, kInCases, text, risk.harmed, risk.runs) : text;
 }
@@ -233,7 +261,8 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
   const bool has_cuts = hunted != review.risks.end();
   advice::Page page =
       advice::page_of(examination.advice, examination.prepared, program, language,
-                      {fix_to_row, !review.settings.unread.empty(), has_cuts ? hunted->title : UserText{}});
+                      {fix_to_row, !review.settings.unread.empty() || review.finding == Finding::not_read,
+                       has_cuts ? hunted->title : UserText{}});
   if (has_cuts) page.watch = watch_command(*hunted, program);
   if (review.fix) page.fix = main_fix(*review.fix, review.settings, language);
   if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
@@ -308,13 +337,7 @@ advice::Page page_of(const Review& review, const std::string& program, Language 
     files.push_back(file.path.substr(file.path.rfind('/') + 1));
   page.kind = format(language, kReviewKind);
   page.title = first_two(files, language);
-  std::string read = format(language, kReadKeys, settings.read.size(), page.title);
-  for (const auto& [text, notes] :
-       {std::pair(kIdleKeys, &settings.no_effect), std::pair(kUnmodelledKeys, &settings.not_modelled)}) {
-    std::vector<std::string> keys;
-    for (const config::KeyNote& note : *notes) keys.push_back(shorten(note.key, kPageWidth - 2));
-    if (!keys.empty()) read += format(language, text, keys.size(), first_two(keys, language));
-  }
+  std::string read = keys_text(settings, page.title, language);
   if (review.fails_strictly && review.is_safe()) read += format(language, kStrictFails);
   page.closing.insert(page.closing.begin(), read);
   std::vector<advice::Page::Fold> folds;

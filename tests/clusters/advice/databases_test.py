@@ -129,7 +129,9 @@ class Prices(unittest.TestCase):
         found = advice("postgres --nodes 3 --zones 3 --exhaustive")
         self.assertEqual(found["lines"].splitlines()[1:], ["synchronous_mode: true", "failsafe_mode: true"])
         self.assertGreater(found["longest-outage-seconds"], found["failover-seconds"] + 10)
-        self.assertRegex(found["answer"], r"longest outage is not a failover: it lasts 6\d s if the link to a replica breaks")
+        self.assertRegex(
+            found["answer"], r"If the link to a replica breaks, the outage lasts up to 6\d s, which is longer than a failover"
+        )
         lost = {
             row["label"]: [bool(row["faults"][fault]["lost-seconds"]) for fault in ("disk-lost", "alone-then-disk-lost")]
             for row in found["rows"]

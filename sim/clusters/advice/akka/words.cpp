@@ -38,7 +38,7 @@ constexpr Text kAkkaConsequences[] = {
      "el clúster {2:se queda|puede quedarse} esperando a que intervenga un operador"},
     {"the whole cluster {2:stops|can stop}", "{2:se detiene|puede detenerse} todo el clúster"},
     {"two singletons {2:run|can run} at once",
-     "{2:se ejecutan|pueden ejecutarse} dos instancias únicas a la vez"},
+     "{2:se ejecutan|pueden ejecutarse} dos copias de la instancia única a la vez"},
     {"the cluster {2:splits|can split} into two clusters",
      "el clúster {2:se divide|puede dividirse} en dos clústeres"}};
 constexpr Text kStaysOneCluster{"the members remain one cluster",
@@ -125,7 +125,7 @@ constexpr Terms kAkkaTerms{
     .unavailable = kUnavailableWords,
     .needs_operator =
         {"No resolver is turned on. The singleton of a crashed member does not move until an operator downs that member, or until it restarts at the same address.",
-         "No hay ningún resolutor activado. La instancia única de un miembro caído no se traslada hasta que un operador lo da de baja o se reinicia en la misma dirección."},
+         "No hay ningún resolutor activado. La instancia única de un miembro caído no se traslada hasta que un operador dé de baja a ese miembro, o hasta que este se reinicie en la misma dirección."},
     .settings_file = {"application.conf", "application.conf"},
     .timeout = "stable-after",
     .settings_key = "application.conf"};

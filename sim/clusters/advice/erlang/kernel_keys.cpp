@@ -15,19 +15,20 @@ constexpr const char* kAutoConnect = "beam.dist-auto-connect";
 constexpr std::string_view kErlangEndingKeys[] = {"connected", "recovered", "disconnected",
                                                   "others-disconnected", "stays-disconnected"};
 /// By Ending. No run of Erlang has a later one.
-constexpr Text kErlangEndings[] = {{"all stay connected", "todos siguen conectados"},
-                                   {"the node connects again", "el nodo vuelve a conectarse"},
-                                   {"the node is disconnected", "el nodo queda desconectado"},
-                                   {"healthy connections close too", "se cierran también conexiones sanas"},
-                                   {"the node stays disconnected", "el nodo sigue desconectado"}};
+constexpr Text kErlangEndings[] = {
+    {"all stay connected", "todos siguen conectados"},
+    {"the node connects again", "el nodo vuelve a conectarse"},
+    {"the node is disconnected", "el nodo queda desconectado"},
+    {"healthy connections close too", "se cierran también conexiones que funcionaban"},
+    {"the node stays disconnected", "el nodo sigue desconectado"}};
 /// The same as clauses. The gap says whether it is certain.
 constexpr Text kErlangConsequences[] = {
     {"all nodes stay connected", "todos los nodos siguen conectados"},
-    {"the node connects again", "el nodo vuelve a conectarse"},
-    {"the node {0:is|can be} disconnected", "el nodo {0:queda|puede quedar} desconectado"},
+    {"the nodes connect again", "los nodos vuelven a conectarse"},
+    {"that node {0:is|can be} disconnected", "ese nodo {0:queda|puede quedar} desconectado"},
     {"healthy connections {0:close|can close} too",
-     "{0:se cierran|pueden cerrarse} también conexiones sanas"},
-    {"the node {0:stays|can stay} disconnected", "el nodo {0:sigue|puede seguir} desconectado"}};
+     "{0:se cierran|pueden cerrarse} también conexiones que funcionaban"},
+    {"the nodes {0:stay|can stay} disconnected", "los nodos {0:siguen|pueden seguir} desconectados"}};
 constexpr Text kCrashNoticed{"the others notice", "los demás lo notan"},
     kCrashUnnoticed{"nobody notices", "nadie lo nota"};
 constexpr Text kErlangMissed[] = {

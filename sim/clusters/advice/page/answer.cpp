@@ -12,10 +12,12 @@ namespace netsplit::advice {
 namespace {
 
 constexpr Text kPasteInto{"Lines for {}", "Líneas para {}"},
-    kWithYours{"With your settings, {} {}.", "Con sus ajustes, {} {}."},
+    kWithYours{"Your settings have a risk: {1}, {0}.", "Sus ajustes tienen un riesgo: {1}, {0}."},
     kOthersGive{"With your present settings, other faults give {}.",
                 "Con sus ajustes actuales, otros fallos producen {}."};
 constexpr Text kWithChange{"With this change, {} {}.", "Con este cambio, {} {}."},
+    kLosesLess{"With this change, up to {1} of confirmed writes are lost {0}, instead of {2}.",
+               "Con este cambio se pierden hasta {1} de escrituras confirmadas {0}, en vez de {2}."},
     kPausesAreSafe{"With this change, pauses of up to {} are safe.",
                    "Con este cambio son seguras las pausas de hasta {}."},
     kCutsAreSafe{"With this change, those cuts leave one cluster.",
@@ -23,12 +25,14 @@ constexpr Text kWithChange{"With this change, {} {}.", "Con este cambio, {} {}."
     kMeetsGoal{"With this change, the settings meet your goal.",
                "Con este cambio, los ajustes cumplen su objetivo."},
     kGetsWorseIn{"The price is that {}.", "El precio es que {}."};
-constexpr Text kSameInMore{"{0} more {0:fault|faults} can do the same.",
-                           "{0} {0:fallo más puede|fallos más pueden} hacer lo mismo."},
+constexpr Text kSameInMore{"The same can happen {}.", "Lo mismo puede ocurrir {}."},
+    kNeedsNoChange{"netsplit advises no change.", "netsplit no aconseja ningún cambio."},
+    kRemediesAreOptional{"The remedies below are optional.", "Los remedios de abajo son opcionales."},
     kIsNewRisk{"The change adds this risk.", "El cambio añade este riesgo."};
 constexpr Text kRaisesLimit{"With {}, that limit is {}", "Con {}, ese límite es de {}"},
     kPreventsIt{"With {}, that does not happen", "Con {}, eso no ocurre"},
     kEndsOtherwise{"With {}, {} instead.", "Con {}, en cambio, {}."}, kAtPrice{"{}, but {}.", "{}, pero {}."},
+    kAtNoPrice{"{}, and no tested fault gets worse.", "{}, y no empeora ningún fallo probado."},
     kNoRemedy{"No tested setting prevents that.", "Ningún ajuste probado lo evita."},
     kNoneInGoal{"No tested setting within your goal prevents that.",
                 "Ningún ajuste probado lo evita dentro de su objetivo."};
@@ -57,6 +61,9 @@ class AnswerMaker {
     add_risks(urgent);
     if (!rows_.shown && !verdict_.faults.empty())
       rows_.shown = advice_.rows[*present_].cells[verdict_.faults.front()].worst;
+    if (needs_no_change())
+      page_.summary = as_paragraph(
+          {words_(kNeedsNoChange), has_main_remedy_ ? words_(kRemediesAreOptional) : "", page_.summary});
     std::erase(page_.leads, "");
     INVARIANT(page_.risks.size() <= kMostMainRisks, "an answer has few risks");
     return std::move(rows_);
@@ -64,6 +71,11 @@ class AnswerMaker {
 
  private:
   bool differs() const { return present_ && *present_ != advice_.focus; }
+
+  /// Only settings that were understood, pass the rule and meet the goal need none.
+  bool needs_no_change() const {
+    return present_ && !differs() && verdict_.is_pass && !review_.is_unsure && page_.fix.lines.empty();
+  }
 
   void add_opening() {
     page_.verdict = present_ ? verdict_.spans : std::vector<Page::Span>{{words_.headline()}};
@@ -110,6 +122,11 @@ class AnswerMaker {
     const Assessment& after = advice_.rows[row];
     if (study_.faults[fault].kind == FaultKind::pause && after.pause_doubling)
       return words_(kPausesAreSafe, Wording::safe_limit(after));
+    if (const auto &now = after.cells[fault].worst,
+        &before = advice_.rows[present_.value_or(row)].cells[fault].worst;
+        now && before && now->lost && now->lost < before->lost)
+      return words_(kLosesLess, words_.condition(fault), Wording::at_most(now->lost),
+                    Wording::at_most(before->lost));
     return words_(kWithChange, words_.consequence(after.cells[fault]), words_.condition(fault));
   }
 
@@ -176,7 +193,7 @@ class AnswerMaker {
                            price.empty() ? "" : words_(kGetsWorseIn, price.front())});
     const std::string effect =
         moves_limit ? words_(kRaisesLimit, name, Wording::safe_limit(by)) : words_(kPreventsIt, name);
-    return price.empty() ? effect + "." : words_(kAtPrice, effect, price.front());
+    return price.empty() ? words_(kAtNoPrice, effect) : words_(kAtPrice, effect, price.front());
   }
 
   /// One sentence can stand for both risks.
@@ -224,14 +241,16 @@ class AnswerMaker {
       const auto is_twin = [&](const Risk& other) { return is_main(other) && are_alike(*risk, other); };
       const bool is_shown =
           is_main(*risk) && page_.risks.size() < kMostMainRisks && std::none_of(risks.begin(), risk, is_twin);
-      const auto twins = is_shown ? std::count_if(std::next(risk), risks.end(), is_twin) : 0;
+      has_main_remedy_ = has_main_remedy_ || (is_shown && risk->remedy);
+      const auto twin = is_shown ? std::find_if(std::next(risk), risks.end(), is_twin) : risks.end();
       const bool is_new =
           differs() && is_shown &&
           focus_.cells[risk->fault].ending() > advice_.rows[*present_].cells[risk->fault].ending();
       (is_shown ? page_.risks : page_.further_risks)
           .push_back(
               {as_paragraph({as_sentences({words_.risk(advice_.focus, risk->fault)}),
-                             twins > 0 ? words_(kSameInMore, twins) : "", is_new ? words_(kIsNewRisk) : ""}),
+                             twin == risks.end() ? "" : words_(kSameInMore, words_.condition(twin->fault)),
+                             is_new ? words_(kIsNewRisk) : ""}),
                remedy_text(*risk)});
     }
   }
@@ -245,6 +264,7 @@ class AnswerMaker {
   Wording words_;
   Verdict verdict_;
   AnswerRows rows_;
+  bool has_main_remedy_ = false;
 };
 
 }  // namespace

@@ -18,7 +18,8 @@ constexpr Text kStepHeadings[] = {{"On a running cluster, this needs no restart.
                                    "En un clúster en marcha, esto exige un reinicio gradual."},
                                   {"On a running cluster, this needs a full restart.",
                                    "En un clúster en marcha, esto exige un reinicio completo."}};
-constexpr Text kStopUnless{"{} Stop if a condition fails.", "{} Deténgase si no se cumple una condición."};
+constexpr Text kStopUnless{"{} Begin only if each condition holds.",
+                           "{} Empiece solo si se cumplen todas las condiciones."};
 /// By StepPlace: alone, and after the kind of the step.
 constexpr std::pair<Text, Text> kStepPlaceWords[] = {
     {},

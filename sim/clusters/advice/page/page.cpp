@@ -40,7 +40,7 @@ constexpr Text kFoldRestarts{"Restarts, also with other discoveries",
 constexpr Text kTestedOn{"Tested: {}.", "Probado: {}."}, kAssumedList{" Assumed: {}.", " Supuestos: {}."},
     kUntestedList{" Not tested: {}.", " Sin probar: {}."},
     kMoreInDetails{"More: --details{}, or a page with --out DIR.",
-                   "Más: --details{}, o una página con --out DIR."},
+                   "Más información: --details{}, o una página con --out DIR."},
     kWithFurther{" ({})", " ({})"},
     kNoHunt{
         "A review of a settings file also tries random cuts, which may still split this cluster.",

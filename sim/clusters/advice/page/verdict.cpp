@@ -47,6 +47,8 @@ bool is_own_restart_split(const Advice& advice, std::size_t row, std::size_t fau
 /// The worst fault of each kind that a verdict names.
 struct MainHarms {
   std::optional<std::size_t> split, pause, restart;
+  /// The worst further restart that the advised change makes safe. It explains that change.
+  std::optional<std::size_t> mended;
 };
 
 MainHarms main_harms(const Advice& advice, std::size_t row) {
@@ -57,8 +59,12 @@ MainHarms main_harms(const Advice& advice, std::size_t row) {
     const auto note = [&](std::optional<std::size_t>& kind) { kind = kind.value_or(risk.fault); };
     if (counts_as_unsafe(advice, row, risk.fault))
       note(is_pause && advice.rows[row].pause_doubling ? harms.pause : harms.split);
-    else if (is_own_restart_split(advice, row, risk.fault)) note(harms.restart);
+    else if (is_own_restart_split(advice, row, risk.fault)) {
+      note(harms.restart);
+      if (!advice.rows[advice.focus].cells[risk.fault].has_split_brain()) note(harms.mended);
+    }
   }
+  if (harms.mended == harms.restart) harms.mended.reset();
   return harms;
 }
 
@@ -91,6 +97,7 @@ class VerdictMaker {
     if (is_warned) reasons_.insert(reasons_.begin(), words_(kItsReason, own_.candidate.warning));
     else add_single_point(kOneFaultStops);
     if (harms.restart) add_fault(kRestartSplits, *harms.restart);
+    if (harms.mended) add_fault(kRestartSplits, *harms.mended);
     verdict_.restart = harms.restart;
     if (verdict_.spans.empty()) add_pass();
     else if (misses_goal()) reasons_.push_back(words_(kAlsoMissGoal, words_.missed(row_)));
@@ -130,6 +137,7 @@ class VerdictMaker {
 
   void add_pass() {
     const bool is_unsure = review_.is_unsure;
+    verdict_.is_pass = own_.missed.empty();
     std::string text = own_.pause_doubling
                            ? words_(is_unsure ? kUnsureBelow : kSafeBelow, Wording::safe_limit(own_))
                            : words_(is_unsure ? kUnsureAsTested : kSafeAsTested);

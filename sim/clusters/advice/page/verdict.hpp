@@ -13,6 +13,8 @@ struct Verdict {
   std::vector<std::size_t> faults{};
   /// The one among them that splits the cluster after a restart, although the defaults do not.
   std::optional<std::size_t> restart{};
+  /// It names no harm, and the settings meet the goal.
+  bool is_pass = false;
 };
 
 Verdict verdict_on(const Advice& advice, std::size_t row, Language language,
