@@ -98,9 +98,11 @@ constexpr Text kKeepSettings{"Keep your settings, and look for the cause of the 
     kChangeIfAgain{"Look for the cause of the fault first. If you expect it again, change to {}.",
                    "Busque primero la causa del fallo. Si prevé que se repita, cambie a {}."};
 /// By config::Rollout.
-constexpr Text kChangeNeeds[] = {{"That needs no restart.", "Eso no exige ningún reinicio."},
-                                 {"That needs a rolling restart.", "Eso exige un reinicio gradual."},
-                                 {"That needs a full restart.", "Eso exige un reinicio completo."}};
+constexpr Text kChangeNeeds[] = {
+    {"That needs no restart, but all nodes must change at the same time.",
+     "Eso no exige ningún reinicio, pero todos los nodos deben cambiar a la vez."},
+    {"That needs a rolling restart.", "Eso exige un reinicio gradual."},
+    {"That needs a full restart.", "Eso exige un reinicio completo."}};
 constexpr Text kMoreIncidents{
     "The logs have {0} more {0:incident|incidents}. To replay {0:it|the last one}, {1}.",
     "Los registros tienen {0} {0:incidente|incidentes} más. Para reproducir {0:ese|el último}, {1}."};
