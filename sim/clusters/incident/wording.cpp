@@ -93,6 +93,9 @@ constexpr Text kTryReview{"Test a change against other faults with `review`.",
     kOpenChangedFile{
         "To test a change against other faults, open the changed settings file alone.",
         "Para probar un cambio frente a otros fallos, abra solo el archivo de ajustes modificado."};
+constexpr Text kChangeIfAsShort{
+    "Look for the cause of the fault first. If you expect another one that ends as soon, change to {}.",
+    "Busque primero la causa del fallo. Si prevé otro que termine igual de pronto, cambie a {}."};
 constexpr Text kKeepSettings{"Keep your settings, and look for the cause of the fault.",
                              "Conserve sus ajustes, y busque la causa del fallo."},
     kChangeIfAgain{"Look for the cause of the fault first. If you expect it again, change to {}.",
@@ -339,7 +342,8 @@ std::string ReplayWording::best_settings() const {
                    : in(kWouldHelp, best.change, ending(worst_of(best).first));
     const std::string when = condition(table);
     sentences.push_back(fmt::format("{}, {}.", when.empty() ? in(kInThisIncident) : when, clause));
-    if (&best != &own && helped == nullptr) helped = &table;
+    // The last table assumes least about the end of the fault.
+    if (&best != &own) helped = &table;
   }
   if (sentences.empty()) return "";
   sentences.insert(sentences.begin(), before_tables());
@@ -354,7 +358,7 @@ std::string ReplayWording::advised_change(const WhatIfTable& table) const {
     return !row.endings.empty() && worst_of(own).first < worst_of(row).first;
   });
   return advice::as_paragraph(
-      {in(kChangeIfAgain, best.change),
+      {in(table.condition == WhatIfTable::Condition::ended ? kChangeIfAsShort : kChangeIfAgain, best.change),
        best.rollout ? in(kChangeNeeds[static_cast<std::size_t>(*best.rollout)]) : "",
        best.price.in(language_),
        worse == &best ? "" : in(kWouldHarm, worse->change, ending(worst_of(*worse).first)), review_hint()});

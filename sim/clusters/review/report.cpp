@@ -61,8 +61,8 @@ constexpr Text kReadKeys{"netsplit read {0} {0:key|keys} from {1}.",
                   " {0} {0:clave más no tiene|claves más no tienen} efecto."},
     kUnmodelledKeys{" netsplit does not model {}.", " netsplit no modela {}."},
     kAndMore{"{} and {} more", "{} y {} más"},
-    kStrictFails{" With --strict, this verdict gives exit code 1.",
-                 " Con --strict, este veredicto da el código de salida 1."};
+    kStrictFails{"With --strict, this verdict gives exit code 1. ",
+                 "Con --strict, este veredicto da el código de salida 1. "};
 constexpr Text kMayDiffer{
     "The files gave warnings, so your real cluster may behave differently.",
     "Los archivos han dado avisos, así que su clúster real puede comportarse de otro modo."};
@@ -338,7 +338,7 @@ advice::Page page_of(const Review& review, const std::string& program, Language 
   page.kind = format(language, kReviewKind);
   page.title = first_two(files, language);
   std::string read = keys_text(settings, page.title, language);
-  if (review.fails_strictly && review.is_safe()) read += format(language, kStrictFails);
+  if (review.fails_strictly && review.is_safe()) read.insert(0, format(language, kStrictFails));
   page.closing.insert(page.closing.begin(), read);
   std::vector<advice::Page::Fold> folds;
   for (auto& [heading, items] : config::key_lists(settings, language))

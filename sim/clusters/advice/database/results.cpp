@@ -100,8 +100,8 @@ constexpr Terms kDatabaseTerms{
     .loses_none = {"No tested fault loses a confirmed write.",
                    "Ningún fallo probado hace perder escrituras confirmadas."},
     .without_failover =
-        {"No run had a failover. If your timers outlast the tested faults, a longer fault can still cause one, and lose writes. ",
-         "Ninguna ejecución tuvo un relevo. Si sus plazos superan los fallos probados, un fallo más largo aún puede causarlo y perder escrituras. "},
+        {"No crash of the primary led to a failover. If your timers outlast the tested faults, a longer fault can still cause one, and lose writes. ",
+         "Ninguna caída del primario dio lugar a un relevo. Si sus plazos superan los fallos probados, un fallo más largo aún puede causarlo y perder escrituras. "},
     .tested_settings = {"the tested timers", "los plazos probados"}};
 
 /// Neither a long pause nor the defaults excuse a lost write. The failover depends on the phases of two

@@ -32,7 +32,7 @@ constexpr Text kErlangConsequences[] = {
 constexpr Text kCrashNoticed{"the others notice", "los demás lo notan"},
     kCrashUnnoticed{"nobody notices", "nadie lo nota"};
 constexpr Text kErlangMissed[] = {
-    {"a crash is noticed after up to {}", "una caída tarda hasta {} en notarse"},
+    {"a crash is noticed after about {}", "una caída tarda unos {} en notarse"},
     {"a pause of {} can disconnect a node", "una pausa de {} puede desconectar un nodo"},
     {"a cut of {} can disconnect a node", "un corte de {} puede desconectar un nodo"}};
 constexpr Text kErlangAvailable[1] = {};

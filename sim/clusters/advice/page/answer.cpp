@@ -24,6 +24,8 @@ constexpr Text kWithChange{"With this change, {} {}.", "Con este cambio, {} {}."
                  "Con este cambio, esos cortes dejan un solo clúster."},
     kMeetsGoal{"With this change, the settings meet your goal.",
                "Con este cambio, los ajustes cumplen su objetivo."},
+    kSecondChange{"The first risk above needs a second change: {}.",
+                  "El primer riesgo de arriba exige un segundo cambio: {}."},
     kGetsWorseIn{"The price is that {}.", "El precio es que {}."};
 constexpr Text kSameInMore{"The same can happen {}.", "Lo mismo puede ocurrir {}."},
     kNeedsNoChange{"netsplit advises no change.", "netsplit no aconseja ningún cambio."},
@@ -55,7 +57,8 @@ class AnswerMaker {
     const std::optional<Risk> urgent = urgent_risk();
     if (urgent) add_urgent_remedy(*urgent);
     else if (differs())
-      page_.summary = as_paragraph({gain(advice_.focus), words_.main_times(advice_.focus, present_), loss()});
+      page_.summary = as_paragraph(
+          {gain(advice_.focus), second_change(), words_.main_times(advice_.focus, present_), loss()});
     else if (advice_.is_recommended() || present_) page_.summary = words_.main_times(advice_.focus);
     add_details();
     add_risks(urgent);
@@ -141,6 +144,15 @@ class AnswerMaker {
                                                   ? ""
                                                   : words_.lost_writes(row)});
     return !before.missed.empty() && after.missed.empty() ? words_(kMeetsGoal) : "";
+  }
+
+  /// The change may leave the restart that the verdict names first.
+  std::string second_change() const {
+    if (verdict_.faults.empty() || verdict_.faults.front() != verdict_.restart) return "";
+    for (const Risk& risk : risks_of(advice_))
+      if (risk.fault == verdict_.restart && risk.remedy)
+        return words_(kSecondChange, words_.difference(*risk.remedy));
+    return "";
   }
 
   /// The worst fault that the change makes worse. The risks name those with a split brain or a loss.
