@@ -45,6 +45,8 @@ constexpr Text kOnlySome{
 constexpr Text kItsWarning{"It has a warning: {}.", "Tiene un aviso: {}."};
 constexpr Text kClosest{"The best tested setting is {0}. With it, {1}.",
                         "El mejor ajuste probado es {0}. Con él, {1}."};
+constexpr Text kEvenWithChange{"The change below is not enough. Even with it, {1}.",
+                               "El cambio de abajo no basta. Incluso con él, {1}."};
 constexpr Text kNoChangeHelps{"No tested change prevents that.", "Ningún cambio probado lo evita."},
     kWarnsOf{"there is a warning: {}", "hay un aviso: {}"};
 constexpr Text kBestHere{
@@ -199,7 +201,8 @@ std::string Wording::closest() const {
   const std::string best = setting(focus_.candidate);
   if (!evidence) return format(language_, kClosest, best, format(language_, kWarnsOf, warning));
   const auto [when, what] = risk_parts(advice_.focus, evidence->fault);
-  return as_paragraph({format(language_, kClosest, best, what + " " + when),
+  // A review prints the lines that differ from the user's files.
+  return as_paragraph({format(language_, advice_.usual ? kEvenWithChange : kClosest, best, what + " " + when),
                        warning.empty() ? "" : format(language_, kItsWarning, warning)});
 }
 

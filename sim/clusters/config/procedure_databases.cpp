@@ -55,8 +55,8 @@ constexpr StepForm kPatroniFile[] = {
 constexpr StepForm kWaitsForReplica{
     kCondition,
     kPrimary,
-    {"A write waits for no replica if synchronous_commit is local or off. Unless the lines above change it, it must have another value, also for your application's role.",
-     "Una escritura no espera a ninguna réplica si synchronous_commit vale local u off. Salvo que lo cambien las líneas de arriba, debe tener otro valor, también para el rol de su aplicación."},
+    {"synchronous_commit must not be local or off, unless the lines above change it. That also holds for your application's role. Otherwise a write waits for no replica.",
+     "synchronous_commit no debe valer local ni off, salvo que lo cambien las líneas de arriba. Lo mismo vale para el rol de su aplicación. Si no, las escrituras no esperan a ninguna réplica."},
     "psql -Atc 'SHOW synchronous_commit'"};
 constexpr Text kAwaitSynchronous{"Wait for two loops, until a replica is synchronous.",
                                  "Espere dos ciclos, hasta que una réplica sea síncrona."};

@@ -15,17 +15,18 @@ constexpr Text kPasteInto{"Lines for {}", "Líneas para {}"},
     kWithYours{"Your settings have a risk: {1}, {0}.", "Sus ajustes tienen un riesgo: {1}, {0}."},
     kOthersGive{"With your present settings, other faults give {}.",
                 "Con sus ajustes actuales, otros fallos producen {}."};
-constexpr Text kWithChange{"With this change, {} {}.", "Con este cambio, {} {}."},
-    kLosesLess{"With this change, up to {1} of confirmed writes are lost {0}, instead of {2}.",
-               "Con este cambio se pierden hasta {1} de escrituras confirmadas {0}, en vez de {2}."},
-    kPausesAreSafe{"With this change, pauses of up to {} are safe.",
-                   "Con este cambio son seguras las pausas de hasta {}."},
-    kCutsAreSafe{"With this change, those cuts leave one cluster.",
-                 "Con este cambio, esos cortes dejan un solo clúster."},
-    kMeetsGoal{"With this change, the settings meet your goal.",
-               "Con este cambio, los ajustes cumplen su objetivo."},
-    kSecondChange{"The first risk above needs a second change: {}.",
-                  "El primer riesgo de arriba exige un segundo cambio: {}."},
+constexpr Text kWithChange{"With the advised change, {} {}.", "Con el cambio aconsejado, {} {}."},
+    kLosesLess{"With the advised change, up to {1} of confirmed writes are lost {0}, instead of {2}.",
+               "Con el cambio aconsejado se pierden hasta {1} de escrituras confirmadas {0}, en vez de {2}."},
+    kPausesAreSafe{"With the advised change, pauses of up to {} are safe.",
+                   "Con el cambio aconsejado son seguras las pausas de hasta {}."},
+    kCutsAreSafe{"With the advised change, those cuts leave one cluster.",
+                 "Con el cambio aconsejado, esos cortes dejan un solo clúster."},
+    kMeetsGoal{"With the advised change, the settings meet your goal.",
+               "Con el cambio aconsejado, los ajustes cumplen su objetivo."},
+    kSecondChange{
+        "The change leaves the first risk above. To remove it, also change to {}, which needs {}.",
+        "El cambio no elimina el primer riesgo de arriba. Para eliminarlo, pase además a {}, lo que exige {}."},
     kGetsWorseIn{"The price is that {}.", "El precio es que {}."};
 constexpr Text kSameInMore{"The same can happen {}.", "Lo mismo puede ocurrir {}."},
     kNeedsNoChange{"netsplit advises no change.", "netsplit no aconseja ningún cambio."},
@@ -33,11 +34,17 @@ constexpr Text kSameInMore{"The same can happen {}.", "Lo mismo puede ocurrir {}
     kIsNewRisk{"The change adds this risk.", "El cambio añade este riesgo."};
 constexpr Text kRaisesLimit{"With {}, that limit is {}", "Con {}, ese límite es de {}"},
     kPreventsIt{"With {}, that does not happen", "Con {}, eso no ocurre"},
-    kEndsOtherwise{"With {}, {} instead.", "Con {}, en cambio, {}."}, kAtPrice{"{}, but {}.", "{}, pero {}."},
+    kEndsOtherwise{"With {}, the harm is smaller: {}.", "Con {}, el daño es menor: {}."},
+    kAtPrice{"{}, but {}.", "{}, pero {}."},
     kAtNoPrice{"{}, and no tested fault gets worse.", "{}, y no empeora ningún fallo probado."},
     kNoRemedy{"No tested setting prevents that.", "Ningún ajuste probado lo evita."},
     kNoneInGoal{"No tested setting within your goal prevents that.",
                 "Ningún ajuste probado lo evita dentro de su objetivo."};
+
+/// By config::Rollout.
+constexpr Text kRolloutNouns[] = {{"no restart", "solo cambiar los ajustes"},
+                                  {"a rolling restart", "un reinicio gradual"},
+                                  {"a full restart", "un reinicio completo"}};
 
 class AnswerMaker {
  public:
@@ -150,8 +157,15 @@ class AnswerMaker {
   std::string second_change() const {
     if (verdict_.faults.empty() || verdict_.faults.front() != verdict_.restart) return "";
     for (const Risk& risk : risks_of(advice_))
-      if (risk.fault == verdict_.restart && risk.remedy)
-        return words_(kSecondChange, words_.difference(*risk.remedy));
+      if (risk.fault == verdict_.restart && risk.remedy) {
+        const config::Rollout rollout = subject_of(study_.system)
+                                            .key_changes(advice_.rows[*risk.remedy].candidate.settings,
+                                                         &focus_.candidate.settings, study_)
+                                            .procedure()
+                                            .rollout;
+        return words_(kSecondChange, words_.difference(*risk.remedy),
+                      kRolloutNouns[static_cast<std::size_t>(rollout)]);
+      }
     return "";
   }
 
