@@ -151,7 +151,7 @@ void ClusterView::add_field(QBoxLayout& row, const Text& name, QWidget* field) {
 
 void ClusterView::add_text(QBoxLayout& row, const ClusterField& field) {
   auto* edit = edits_[field.field] = new QLineEdit;
-  edit->setMaximumWidth(130);
+  edit->setMaximumWidth(170);
   add_field(row, field.label, edit);
   connect(edit, &QLineEdit::editingFinished, this, [this, edit, field] {
     const QString value = edit->text().trimmed();
@@ -233,9 +233,11 @@ void ClusterView::take_answer(ClusterAnswer answer) {
   for (const ClusterField& one : fields_) {
     if (!edits_.contains(one.field)) continue;
     const auto assumed = answer_.assumed.find(one.field);
-    edits_[one.field]->setPlaceholderText(assumed == answer_.assumed.end()
-                                              ? QString::fromStdString(std::string(one.value))
-                                              : desk().text(kAssumedInField, assumed->second));
+    QLineEdit& edit = *edits_[one.field];
+    edit.setPlaceholderText(assumed == answer_.assumed.end() ? QString::fromStdString(std::string(one.value))
+                                                             : desk().text(kAssumedInField, assumed->second));
+    edit.setMinimumWidth(
+        std::min(edit.maximumWidth(), edit.fontMetrics().horizontalAdvance(edit.placeholderText()) + 30));
   }
   const auto members = answer_.assumed.find(config::Field::nodes);
   nodes_->setSpecialValueText(members == answer_.assumed.end() ? QStringLiteral("?")

@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "sim/base/display.hpp"
 #include "sim/base/svg.hpp"
-#include "sim/batch/table_words.hpp"
 #include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
@@ -47,9 +47,10 @@ constexpr Pen kPlainPen{}, kBoldPen{.is_bold = true}, kFaintPen{12, "#59636e"};
 constexpr std::string_view kAccent = "#0b6fb3";
 
 // Lengths in pixels. A letter's width is a share of its size, with room for wide fonts.
-constexpr double kEdge = 28, kKindWidth = 84, kRateWidth = 64, kCellWidth = 144, kCellHeight = 23,
-                 kRowPitch = 26, kColumnPitch = 154, kSectionGap = 12, kLetter = 0.56;
-constexpr std::size_t kLongestTitle = 58, kCellLetters = 21;
+constexpr double kEdge = 28, kKindWidth = 84, kRateWidth = 64, kLeastCellWidth = 144, kCellHeight = 23,
+                 kRowPitch = 26, kColumnGap = 10, kSectionGap = 12, kLetter = 0.56,
+                 kCellLetter = 12 * kLetter;
+constexpr std::size_t kLongestTitle = 58;
 
 class MatrixDrawing {
  public:
@@ -65,7 +66,11 @@ class MatrixDrawing {
       longest = std::max(longest, display_width(words_.title(f)));
     left_ = kEdge + kKindWidth +
             static_cast<double>(std::min(longest, kLongestTitle)) * kPlainPen.size * kLetter + kRateWidth;
-    width_ = std::max(x_of(columns_.size() - 1) + kCellWidth + kEdge, 760.0);
+    for (const std::size_t row : columns_)
+      for (const Cell& cell : advice.rows[row].cells)
+        cell_width_ = std::max(
+            cell_width_, std::ceil(static_cast<double>(display_width(words_.cell(cell))) * kCellLetter));
+    width_ = std::max(x_of(columns_.size() - 1) + cell_width_ + kEdge, 760.0);
   }
 
   MatrixPicture draw() {
@@ -80,7 +85,7 @@ class MatrixDrawing {
     for (std::size_t kind = 0; kind < std::size(kKindTitles); ++kind) section(static_cast<FaultKind>(kind));
     sums();
     if (advice_.is_recommended())
-      body_ += svg::rectangle({left_ - 5, top}, {kCellWidth + 10, y_ - top},
+      body_ += svg::rectangle({left_ - 5, top}, {cell_width_ + 10, y_ - top},
                               {.stroke = kAccent, .stroke_width = 2}, 6);
     legend();
     paragraph(words_(kFootnote, words_.effort(), duration_text(advice_.study.times.full_restart),
@@ -91,9 +96,11 @@ class MatrixDrawing {
 
  private:
   double x_of(std::size_t column) const {
-    return left_ + static_cast<double>(column) * kColumnPitch + (column >= strategies_ ? kSectionGap : 0);
+    return left_ + static_cast<double>(column) * (cell_width_ + kColumnGap) +
+           (column >= strategies_ ? kSectionGap : 0);
   }
-  double middle_of(std::size_t column) const { return x_of(column) + kCellWidth / 2; }
+  std::size_t cell_letters() const { return static_cast<std::size_t>(cell_width_ / kCellLetter); }
+  double middle_of(std::size_t column) const { return x_of(column) + cell_width_ / 2; }
 
   void write(double x, double y, const std::string& text, const Pen& pen) {
     body_ += svg::text({x, y}, printable(text), pen);
@@ -115,8 +122,8 @@ class MatrixDrawing {
   void wrapped_row(Of text_of, const Pen& pen) {
     std::size_t most = 1;
     for (std::size_t c = 0; c < columns_.size(); ++c) {
-      const std::size_t letters = kCellLetters - (pen.is_bold ? 2 : 0);
-      const auto lines = batch::heading_lines(text_of(columns_[c]), letters);
+      const std::size_t letters = cell_letters() - (pen.is_bold ? 2 : 0);
+      const auto lines = lines_within(text_of(columns_[c]), letters);
       for (std::size_t l = 0; l < lines.size(); ++l)
         write(middle_of(c), y_ + 16 * static_cast<double>(l + 1), shorten(lines[l], letters),
               pen.at("middle"));
@@ -136,7 +143,7 @@ class MatrixDrawing {
       if (columns_[c] == present_row(advice_) && (c != 0 || !advice_.is_recommended()))
         write(middle_of(c), y_, words_(Text{"your settings", "sus ajustes"}), {12, kAccent, true, "middle"});
       else if (c >= strategies_)
-        write(middle_of(c), y_, shorten(candidate.strategy, kCellLetters), kFaintPen.at("middle"));
+        write(middle_of(c), y_, shorten(candidate.strategy, cell_letters()), kFaintPen.at("middle"));
       else if (candidate.availability == Availability::historical)
         write(middle_of(c), y_, words_(kHistoricalTag), kFaintPen.at("middle"));
     }
@@ -164,11 +171,11 @@ class MatrixDrawing {
     const std::string text = words_.cell(row.cells[fault]);
     const Shade& shade =
         *std::ranges::find_if(kShades, [&](const Shade& s) { return !worst || worst->ending <= s.up_to; });
-    cells_.push_back({x_of(column), y_, kCellWidth, kCellHeight,
+    cells_.push_back({x_of(column), y_, cell_width_, kCellHeight,
                       worst ? std::optional(worst->run) : std::nullopt,
                       fmt::format("{}, {}: {}", words_.title(fault), printable(row.candidate.label), text)});
     body_ += svg::group(
-        box(x_of(column), kCellWidth, shade.fill) +
+        box(x_of(column), cell_width_, shade.fill) +
             svg::text({middle_of(column), y_ + 16}, printable(text), {12, shade.ink, false, "middle"}),
         worst ? printable(command_for("./netsplit run", *worst, advice_, prepared_)) : "");
   }
@@ -210,7 +217,7 @@ class MatrixDrawing {
   std::vector<std::size_t> columns_;
   /// The first columns show strategies, and the others timeouts.
   std::size_t strategies_;
-  double left_ = 0, width_ = 0, y_ = 12;
+  double left_ = 0, width_ = 0, cell_width_ = kLeastCellWidth, y_ = 12;
   std::string body_;
   std::vector<PictureCell> cells_;
 };

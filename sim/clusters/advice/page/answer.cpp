@@ -1,5 +1,7 @@
 #include "sim/clusters/advice/page/answer.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "sim/base/invariant.hpp"
@@ -257,7 +259,7 @@ class AnswerMaker {
   void add_risks(const std::optional<Risk>& urgent) {
     for (const UserText& cuts : advice_.hunted) {
       const auto [when, what] = hunted_risk(advice_, cuts, page_.language);
-      page_.risks.push_back({as_sentences({when + ", " + what}), words_(kNoRemedy)});
+      page_.risks.push_back({as_sentences({fmt::format("{}, {}", when, what)}), words_(kNoRemedy)});
     }
     std::vector<Risk> risks = listed_risks();
     std::erase_if(risks, [&](const Risk& risk) { return urgent && risk.remedy == urgent->remedy; });

@@ -21,7 +21,7 @@ constexpr Text kIncidentIn{"Incident in {0} {0:log|logs}", "Incidente en {0} {0:
     kNothingPasses{"nothing passes", "no llega ningún mensaje"},
     kTheSame{"as with your settings", "como con sus ajustes"},
     kInItsLog{"The log of {} would show this: {}", "El registro de «{}» mostraría esto: {}"},
-    kSideHas{"{} has {}", "{} incluye a {}"},
+    kMembersOfSide{"{} has {}", "{} incluye a {}"},
     kOthersAre{"The other members are {}.", "Los demás miembros son {}."},
     kEffort{"{} lines were read, and {} runs were simulated.",
             "Se han leído {} líneas y simulado {} ejecuciones."};
@@ -50,8 +50,8 @@ void add_verdict(const Replay& replay, const ReplayWording& words, Page& page) {
   const auto sides = words.sides();
   if (sides.size() == 1) page.leads.push_back(words.in(kOthersAre, sides.front().second));
   if (sides.size() == 2)
-    page.leads.push_back(advice::as_sentences({words.in(kSideHas, sides[0].first, sides[0].second),
-                                               words.in(kSideHas, sides[1].first, sides[1].second)}));
+    page.leads.push_back(advice::as_sentences({words.in(kMembersOfSide, sides[0].first, sides[0].second),
+                                               words.in(kMembersOfSide, sides[1].first, sides[1].second)}));
   page.best_settings = words.best_settings();
 }
 
