@@ -20,7 +20,7 @@ using gui::LiveCluster;
 struct Case {
   std::string command;
   std::vector<std::string> paths;
-  advice::TypedFields typed{};
+  advice::TypedFields typed;
 };
 
 /// The parts of a report that name no field: the verdict, the lines, the steps, the cells and the faults that
@@ -83,9 +83,9 @@ TEST_CASE("ten inputs give the same answer in all three front ends", "[slow]") {
       {"review", {data + "night/application.conf"}, {{Field::nodes, "2"}, {Field::lease, ""}}},
       {"review", {oldest}, {{Field::nodes, "3"}, {Field::failover, "60"}}},
       {"review", {folder.file("repmgr.conf", "conninfo='connect_timeout=2'\n")}, {{Field::nodes, "2"}}},
-      {"replay", {split}},
+      {"replay", {split}, {}},
       {"replay", {split}, {{Field::ended, "04:39:30"}}},
-      {"replay", {data + "night"}},
+      {"replay", {data + "night"}, {}},
       {"replay", {data + "night/cart-0.log"}, {{Field::nodes, "3"}, {Field::excerpt, ""}}}};
   for (const Case& one : cases) {
     INFO(one.command << " " << one.paths.front());
@@ -114,12 +114,13 @@ TEST_CASE("an error in a form names its field, and no flag or command") {
       {{"", {ticks}, {{Field::nodes, "3"}, {Field::longest_pause, "1h"}}}, "“Longest pause”: write a time"},
       {{"", {settings}, {{Field::nodes, "2"}, {Field::zones, "3"}}}, "at most “Zones” = 2"},
       {{"", {night}, {{Field::ended, "noon"}}}, "“The fault ended at”: \"noon\" is not a time"},
-      {{"", {folder.file("picture.png", "\x89PNG")}}, "or a settings file such as application.conf"},
+      {{"", {folder.file("picture.png", "\x89PNG")}, {}}, "or a settings file such as application.conf"},
       {{"",
         {folder.file("own.conf",
-                     "akka.cluster.downing-provider-class = my.Own\nakka.cluster.roles = ${ROLES}\n")}},
+                     "akka.cluster.downing-provider-class = my.Own\nakka.cluster.roles = ${ROLES}\n")},
+        {}},
        "describe your cluster"},
-      {{"", {settings, ticks}}, "Choose the files of one cluster"}};
+      {{"", {settings, ticks}, {}}, "Choose the files of one cluster"}};
   for (const auto& [one, expected] : cases) {
     const std::string message = answer_files(one.paths, {one.typed}).message;
     INFO(message);
