@@ -2,6 +2,7 @@
 # "old new", from sim/, and behind them types that have another name now, as Old=New. The forwarding headers are made in
 # the build folder, which every target has on its path.
 set(moved_headers
+  "advice/erlang_faults.hpp clusters/advice/catalogue.hpp"
   "batch/failing.hpp report/measures/harm.hpp"
   "batch/harm.hpp report/measures/harm.hpp"
   "batch/losses.hpp batch/columns.hpp"

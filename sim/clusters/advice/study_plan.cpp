@@ -121,7 +121,7 @@ std::uint64_t seeds_for(const Campaign& campaign) {
   return members <= 12 ? 3 : members <= 24 ? 2 : 1;
 }
 
-/// Removes "&KEY=VALUE" from the end of a name, as often as it is there.
+/// Removes each "&KEY=VALUE" from the end of a name, and returns these fields.
 TypedFields take_fields(std::string& name) {
   TypedFields typed;
   for (std::size_t at = name.size(); at-- > 0;) {
