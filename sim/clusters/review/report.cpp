@@ -241,7 +241,8 @@ std::string keys_text(const config::Settings& settings, const std::string& files
   if (settings.no_effect.size() > named)
     text += format(language, kMoreIdleKeys, settings.no_effect.size() - named);
   std::vector<std::string> unmodelled;
-  std::ranges::transform(settings.not_modelled, std::back_inserter(unmodelled), key_of);
+  unmodelled.reserve(settings.not_modelled.size());
+  for (const config::KeyNote& note : settings.not_modelled) unmodelled.push_back(key_of(note));
   return unmodelled.empty() ? text
                             : text + format(language, kUnmodelledKeys, first_two(unmodelled, language));
 }

@@ -16,6 +16,7 @@ namespace netsplit {
 namespace {
 
 constexpr Text kOfLayer{"{0} of {1}: {2}", "{0} de {1}: {2}"};
+constexpr Text kOfAnyLayer{"{0}: {1}", "{0}: {1}"};
 constexpr Text kDiffer{"{0} of {1} has the {2} {3}, and {4} of {5} has {6}",
                        "{0} de {1} tiene {2} {3}, y {4} de {5} tiene {6}"};
 
@@ -94,7 +95,7 @@ Problem warning_of_layer(const Blueprint& blueprint, const Group& group, const S
                          const UserText& what, UserText remedy) {
   Problem warning =
       warning_at(blueprint, entry, say(kOfLayer, entry.name, group.name, what), std::move(remedy));
-  warning.for_any_group = what;
+  warning.for_any_group = say(kOfAnyLayer, entry.name, what);
   return warning;
 }
 
