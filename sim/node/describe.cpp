@@ -82,7 +82,8 @@ std::vector<MarkInfo> mark_infos(std::initializer_list<MarkParts> marks) {
                      .says_what_it_heard = m.says_what_it_heard,
                      .ends = std::string(m.ends),
                      .names_missing_messages = m.names_missing_messages,
-                     .warning = m.warning});
+                     .warning = m.warning,
+                     .withholds = std::string(m.withholds)});
   return infos;
 }
 

@@ -51,6 +51,7 @@ struct MarkParts {
   bool in_fingerprint, says_what_it_heard;
   bool names_missing_messages = false;
   Text warning{};
+  std::string_view withholds{};
 };
 struct ServiceParts {
   std::string_view name;
@@ -145,6 +146,8 @@ struct Described<List<T...>> {
     if constexpr (requires { requires std::is_same_v<decltype(&M::warning), const Text*>; })
       parts.warning = M::warning;
     if constexpr (requires { M::comes_of; }) parts.comes_of = M::comes_of;
+    if constexpr (requires { requires std::is_same_v<decltype(&M::withholds), const std::string_view*>; })
+      parts.withholds = M::withholds;
     if constexpr (requires { M::ends; }) parts.ends = M::ends;
     if constexpr (requires { M::in_fingerprint; }) parts.in_fingerprint = M::in_fingerprint;
     return parts;
@@ -266,6 +269,8 @@ template <class P>
   info.supervises = requires(P p, Context<P>& ctx) { p.on_process_ended(ctx); };
   if constexpr (requires { P::may_delay_exit; }) info.may_delay_exit = P::may_delay_exit;
   if constexpr (requires { P::depends_on_name; }) info.depends_on_name = P::depends_on_name;
+  if constexpr (requires { requires std::is_same_v<decltype(&P::is_supporting), const bool*>; })
+    info.is_supporting = P::is_supporting;
   if constexpr (requires { P::may_exit; }) info.may_exit = P::may_exit;
   if constexpr (requires { P::answers; }) {
     for (const std::string_view format : P::answers) detail::add(info.answers, format);

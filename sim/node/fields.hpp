@@ -141,6 +141,8 @@ struct FieldInfo {
   /// See FieldRefinement::compared().
   bool is_compared = false;
   std::string_view compared_values;
+  /// See FieldRefinement::protects_data().
+  bool protects_data = false;
 
   /// Its `compared_values`, or else its words, its choices, or "true" and "false". May be empty.
   std::vector<std::string> values_to_compare() const;
@@ -207,6 +209,8 @@ class FieldRefinement {
   FieldRefinement& compared(std::string_view values = {}) {
     return info_->is_compared = true, info_->compared_values = values, *this;
   }
+  /// Without this flag, a restart erases data. `why` never advises to turn it off.
+  FieldRefinement& protects_data() { return info_->protects_data = true, *this; }
   FieldRefinement& on_means(Duration time) { return info_->if_on = time, *this; }
   FieldRefinement& off_means(Duration time) { return info_->if_off = time, *this; }
   /// A time in place of the choice is the first field of this alternative.

@@ -89,6 +89,8 @@ struct MarkInfo {
   bool names_missing_messages = false;
   /// The warning of a run that has this mark, with the fix. May be empty.
   Text warning{};
+  /// The states that the node's decision or wait keeps from coming. See read_withheld().
+  std::string withholds{};
 };
 
 struct ServiceInfo {
@@ -150,6 +152,8 @@ struct ProtocolInfo {
   bool may_delay_exit = false;
   /// It models what happens when its node returns under a new name.
   bool depends_on_name = false;
+  /// Its group is a store that other protocols only use. The main report leaves out the group's routine.
+  bool is_supporting = false;
   /// Formats of the real world in which a node can answer about itself; and the answer, from the object that
   /// `observations` read. Empty if there are none.
   std::vector<std::string> answers;

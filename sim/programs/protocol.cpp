@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/node_names.hpp"
+#include "sim/node/withheld.hpp"
 #include "sim/programs/check.hpp"
 
 namespace netsplit::programs {
@@ -19,6 +20,9 @@ constexpr Text kDecimalField{"the field {} cannot be a decimal. Use an integer o
                              "el campo {} no puede ser decimal. Use integer o text"};
 constexpr Text kBadBadge{"\"badge\" must list at most two of the fields",
                          "\"badge\" debe enumerar como mucho dos de los campos"};
+constexpr Text kBadWithheld{
+    "\"withholds\" of the mark {} must name a field, as in \"leader\" or \"node.leader\". Before a dot, write node, peers, others, or a field of the mark whose type is node",
+    "\"withholds\" de la marca {} debe nombrar un campo, como \"leader\" o \"node.leader\". Antes de un punto, escriba node, peers, others o un campo de la marca de tipo node"};
 constexpr Text kUnknownGap{"the sentence of {} has {{{}}}, but no such field is declared for it",
                            "la frase de {} contiene {{{}}}, pero no se le ha declarado ese campo"};
 
@@ -84,7 +88,9 @@ void add_marks(const Line& declaration, Declared& declared, ProtocolInfo& info) 
                           .says = sentence_with_gaps(mark.at("says"), name, schema),
                           .because = sentence_with_gaps(part_of(mark, "because"), name, schema),
                           .fields = schema.fields,
-                          .ends = user_text(part_of(mark, "ends")).en});
+                          .ends = user_text(part_of(mark, "ends")).en,
+                          .withholds = user_text(part_of(mark, "withholds")).en});
+    if (!read_withheld(info.marks.back())) reject(kBadWithheld, name);
   }
 }
 

@@ -113,7 +113,12 @@ defmodule Netsplit.Server do
       messages: Enum.map(d.messages, &hyphens/1),
       timers: Enum.map(d.timers, &hyphens/1),
       badge: Enum.map(d.badge, &hyphens/1),
-      marks: named(d.marks, fn mark -> Map.update(with_fields.(mark), :ends, nil, &hyphens/1) end),
+      marks:
+        named(d.marks, fn mark ->
+          with_fields.(mark)
+          |> Map.update(:ends, nil, &hyphens/1)
+          |> Map.replace_lazy(:withholds, &hyphens/1)
+        end),
       invariants: named(d.invariants, &Map.new/1),
       commands: named(d.commands, with_fields)
     })

@@ -43,9 +43,10 @@ def field(kind: str, default: object = None, help: Text = "") -> Any:
     return _Declared("fields", {"type": kind, "default": default, "help": help})
 
 
-def mark(says: Text, because: Text = "", ends: str = "", **fields: str) -> Json:
+def mark(says: Text, because: Text = "", ends: str = "", withholds: str = "", **fields: str) -> Json:
     """Declares an entry of Node.marks."""
-    return {"says": says, "because": because, "ends": _hyphens(ends), "fields": _hyphen_keys(fields)}
+    entry = {"says": says, "because": because, "ends": _hyphens(ends), "fields": _hyphen_keys(fields)}
+    return {**entry, "withholds": _hyphens(withholds)} if withholds else entry
 
 
 def command(help: Text = "", **fields: str) -> Json:
