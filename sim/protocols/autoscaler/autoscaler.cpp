@@ -131,6 +131,8 @@ void Autoscaler::sync(Ctx& ctx) {
   const auto recommended = replicas_for(known, target, config.tolerance.value, current);
   if (!recommended) return;
   average_ = average(known.values, target);
+  const bool is_at_most = current == config.max_replicas && *recommended > current;
+  if (!std::exchange(is_at_most_, is_at_most) && is_at_most) ctx.mark(AtMaxReplicas{*recommended, current});
   scale(ctx, history_.next(ctx.now(), {current, *recommended}, behavior_of(config)));
 }
 

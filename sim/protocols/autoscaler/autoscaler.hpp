@@ -36,6 +36,7 @@ struct Scales {
 struct FailedScheduling {
   static constexpr std::string_view name = "failed-scheduling";
   static constexpr std::string_view spanish = "sin nodo libre";
+  static constexpr std::string_view withholds = "node.ready";
   static constexpr Text says{"{node} finds no node for {pods} {pods:pod|pods}",
                              "{node} no encuentra nodo para {pods} {pods:pod|pods}"};
   static constexpr Text because{"all nodes with a pod in their stack are taken, or do not answer",
@@ -43,6 +44,22 @@ struct FailedScheduling {
   std::uint32_t pods = 0;
   static void fields(Fields<FailedScheduling>& f) {
     f("pods", &FailedScheduling::pods, {"pods without a node", "pods sin nodo"});
+  }
+};
+
+/// Marked once, until the metric asks for no more pods than are allowed.
+struct AtMaxReplicas {
+  static constexpr std::string_view name = "at-max-replicas";
+  static constexpr std::string_view spanish = "en el máximo";
+  static constexpr std::string_view withholds = "node.replicas, node.ready, node.ready-replicas";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} adds no more pods", "{node} no añade más pods"};
+  static constexpr Text because{"the load asks for {wanted}, and max-replicas is {most}",
+                                "la carga pide {wanted}, y max-replicas vale {most}"};
+  std::uint32_t wanted = 0, most = 0;
+  static void fields(Fields<AtMaxReplicas>& f) {
+    f("wanted", &AtMaxReplicas::wanted, {"the recommended pods", "los pods recomendados"});
+    f("most", &AtMaxReplicas::most, {"the allowed pods", "los pods permitidos"});
   }
 };
 
@@ -111,7 +128,7 @@ struct Autoscaler {
   using Serves = List<pods::Watch, pods::Metrics>;
   using Calls = List<pods::Port>;
   using MayUse = List<k8s::Scalable>;
-  using Marks = List<Scales, FailedScheduling>;
+  using Marks = List<Scales, FailedScheduling, AtMaxReplicas>;
   enum class Timer : std::uint8_t { sync, scrape };
   static constexpr std::string_view timer_names[] = {"sync", "scrape"};
 
@@ -159,6 +176,7 @@ struct Autoscaler {
   ScalingHistory history_;
   /// The average at the last sync, in the unit of the target.
   std::int64_t average_ = 0;
+  bool is_at_most_ = false;
   /// Pods without a node that were told of.
   std::uint32_t unscheduled_ = 0;
 };

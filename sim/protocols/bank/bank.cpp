@@ -44,7 +44,8 @@ void Bank::Config::fields(Fields<Config>& f) {
     {"a duplicate transfer is applied only once", "una transferencia duplicada se aplica una sola vez"});
   f("persistent", &Config::persistent,
     {"entities store their events in the journal; otherwise they lose their state when they stop",
-     "las entidades guardan sus eventos en el diario; si no, pierden su estado al detenerse"});
+     "las entidades guardan sus eventos en el diario; si no, pierden su estado al detenerse"})
+      .protects_data();
   f("snapshot-every", &Config::snapshot_every,
     {"events between two snapshots of an entity; 0: no snapshots",
      "eventos entre dos instantáneas de una entidad; 0: sin instantáneas"});

@@ -42,6 +42,7 @@ struct NodeDown {
 struct ConnectFails {
   static constexpr std::string_view name = "connect-fails";
   static constexpr std::string_view spanish = "no conecta";
+  static constexpr std::string_view withholds = "node.nodes, node.connected, node.in-cluster";
   static constexpr Text says{"{node} fails to connect to {peer}", "{node} no consigue conectarse con {peer}"};
   NodeId peer;
   static void fields(Fields<ConnectFails>& f) { f("peer", &ConnectFails::peer, kPeerHelp); }
@@ -51,6 +52,7 @@ struct ConnectFails {
 struct CookieRejected {
   static constexpr std::string_view name = "wrong-cookie";
   static constexpr std::string_view spanish = "cookie incorrecta";
+  static constexpr std::string_view withholds = "node.nodes, node.connected, peer.nodes, peer.connected";
   static constexpr Text says{"{node} rejects {peer}", "{node} rechaza a {peer}"};
   static constexpr Text because{"{peer} has answered the challenge with another cookie",
                                 "{peer} ha respondido al desafío con otra cookie"};

@@ -58,6 +58,7 @@ struct Fenced {
 struct Recovering {
   static constexpr std::string_view name = "recovering";
   static constexpr std::string_view spanish = "recuperación";
+  static constexpr std::string_view withholds = "node.replies";
   static constexpr Text says{"{node} recovers its data and refuses queries",
                              "{node} recupera sus datos y rechaza las consultas"};
   static constexpr Text because{

@@ -119,6 +119,8 @@ struct Evicted {
 struct PodPending {
   static constexpr std::string_view name = "pod-pending";
   static constexpr std::string_view spanish = "pod pendiente";
+  static constexpr std::string_view withholds =
+      "node.ready-replicas, node.updated-replicas, node.endpoints, node.rolled-out";
   static constexpr Text says{"{node} cannot place a new pod", "{node} no puede colocar un pod nuevo"};
   static constexpr Text because{"no healthy node is free", "no queda libre ningún nodo sano"};
 };

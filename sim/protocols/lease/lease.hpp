@@ -26,6 +26,7 @@ struct LeaseGranted {
 struct LeaseRefused {
   static constexpr std::string_view name = "refused";
   static constexpr std::string_view spanish = "niega";
+  static constexpr std::string_view withholds = "asker.holds-lease";
   static constexpr Text says{"{node} refuses the lease to {asker}", "{node} niega la concesión a {asker}"};
   static constexpr Text because{"{owner} holds it", "la tiene {owner}"};
   NodeId asker = kNobody;

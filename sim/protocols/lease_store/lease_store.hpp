@@ -27,6 +27,7 @@ struct LeaseStore {
   static constexpr std::string_view name = "lease-store";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view usual_provider = "raft";
+  static constexpr bool is_supporting = true;
   static constexpr std::string_view synonyms = "DCS, etcd lease";
   static constexpr Text about{"keys with leases on a Raft log, as Patroni uses etcd",
                               "claves con concesiones sobre el log de Raft, como el etcd de Patroni"};

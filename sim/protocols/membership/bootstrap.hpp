@@ -61,6 +61,8 @@ enum class FoundingObstacle : std::uint8_t {
 struct BootstrapWaits {
   static constexpr std::string_view name = "bootstrap-waits";
   static constexpr std::string_view spanish = "no halla clúster";
+  static constexpr std::string_view withholds =
+      "node.status, node.serves, node.pod, peers.members, peers.up-members, updated-replicas, rolled-out";
   static constexpr Text says{"{node} finds no cluster", "{node} no encuentra ningún clúster"};
 };
 

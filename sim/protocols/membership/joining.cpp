@@ -43,6 +43,15 @@ void ClusterMembership::seek(Ctx& ctx) {
   ctx.arm(Timer::seeds_silent, ctx.config().seed_node_timeout);
 }
 
+void ClusterMembership::note_silent_seeds(Ctx& ctx) {
+  // In a normal start, the first seed node founds the cluster after one timeout.
+  constexpr std::uint32_t kTimeoutsUntilNotice = 3;
+  if (++rounds_without_seed_ != kTimeoutsUntilNotice) return;
+  const NodeId first = seeds(ctx).front();
+  ctx.missing(first, ctx.now() - ctx.config().seed_node_timeout);
+  ctx.mark(SeedsSilent{first});
+}
+
 void ClusterMembership::ask_seeds(Ctx& ctx) {
   for (const NodeId seed : seeds(ctx))
     if (seed != ctx.self()) ctx.send(seed, InitJoin{}, ctx.config().lane);

@@ -32,6 +32,7 @@ void ClusterMembership::lead(Ctx& ctx) {
       rounds_without_convergence_ = 0;
       blocked_by_.clear();
       act_on_convergence(ctx);
+      note_too_few_members(ctx);
     } else {
       if (++rounds_without_convergence_ <= kRoundsUntilNotice) note_what_blocks();
       if (waits > Duration{0} && ctx.config().leader_actions_interval * rounds_without_convergence_ >= waits)
@@ -53,6 +54,17 @@ void ClusterMembership::lead(Ctx& ctx) {
   for (const UniqueAddress& node : AddressSet(exiting_confirmed_))
     if (!state_.gossip.has_member(node)) erase(exiting_confirmed_, node);
   shut_down_when_down(ctx);
+}
+
+void ClusterMembership::note_too_few_members(Ctx& ctx) {
+  // In a normal start, all nodes have joined after two timeouts of the seed nodes.
+  constexpr std::uint32_t kRoundsOfNormalStart = 15;
+  const Members& members = state_.gossip.members();
+  const bool keeps_waiting = members.size() < ctx.config().min_nr_of_members &&
+                             std::ranges::count(members, MemberStatus::joining, &Member::status) != 0;
+  rounds_without_members_ = keeps_waiting ? rounds_without_members_ + 1 : 0;
+  if (rounds_without_members_ == kRoundsOfNormalStart)
+    ctx.mark(TooFewMembers{members.size(), ctx.config().min_nr_of_members});
 }
 
 /// One report of an unreachable member is enough to block a round, so the oldest one stands for all.

@@ -252,6 +252,7 @@ void ClusterMembership::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::ask_seeds: return ask_seeds(ctx);
     case Timer::seeds_silent:
       if (is_first_seed(ctx)) return found_cluster(ctx);
+      note_silent_seeds(ctx);
       return seek(ctx);
     case Timer::no_welcome: return seek(ctx);
     case Timer::quarantine:

@@ -131,7 +131,7 @@ struct ClusterMembership : Membership, ClusterView {
   using MayUse = List<LifeWatch, k8s::OwnPod>;
   using Provides = List<Membership, ClusterView>;
   using Marks = List<Joined, Promoted, WeaklyPromoted, Downed, Removed, ShutDown, Exited, Stuck,
-                     BootstrapWaits, JoinFailed>;
+                     BootstrapWaits, JoinFailed, SeedsSilent, TooFewMembers>;
   using Commands = List<DownCommand, LeaveCommand>;
   /// A node that was downed or leaves stops by itself.
   static constexpr bool may_exit = true, depends_on_name = true;
@@ -234,6 +234,7 @@ struct ClusterMembership : Membership, ClusterView {
   // Getting in: joining.cpp.
   void begin_joining(Ctx& ctx);
   void seek(Ctx& ctx);
+  void note_silent_seeds(Ctx& ctx);
   void ask_seeds(Ctx& ctx);
   void found_cluster(Ctx& ctx);
   /// `why_founder` is the reason of a node that admits itself. Null: the usual one.
@@ -268,6 +269,7 @@ struct ClusterMembership : Membership, ClusterView {
   /// Marks whom it waits for as a leader.
   void tell_who_blocks(Ctx& ctx) const;
   void act_on_convergence(Ctx& ctx);
+  void note_too_few_members(Ctx& ctx);
   void move_weakly_up(Ctx& ctx);
   /// That the member had to go is why something is done with it.
   Because departure_of(NodeId member) const;
@@ -316,6 +318,8 @@ struct ClusterMembership : Membership, ClusterView {
   /// The seed nodes that a contact point has named.
   NodeSet discovered_;
   NodeSet nacks_;
+  /// The timeouts of the seed nodes, and the leader's rounds below min-nr-of-members.
+  std::uint32_t rounds_without_seed_ = 0, rounds_without_members_ = 0;
   NodeId joining_with_ = kNobody;
 
   /// This node is on its way out, and does what must be done before.

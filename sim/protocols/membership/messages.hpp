@@ -198,16 +198,58 @@ struct Exited {
 struct JoinFailed {
   static constexpr std::string_view name = "join-failed";
   static constexpr std::string_view spanish = "no logra entrar";
+  static constexpr std::string_view withholds = "peers.members, peers.up-members";
   static constexpr Text says{"{node} exits without joining", "{node} termina sin haber entrado"};
   static constexpr Text because{
       "no seed node admitted {nodes:it|them} within shutdown-after-unsuccessful-join-seed-nodes",
       "ningún nodo semilla {nodes:lo|los} admitió dentro del plazo shutdown-after-unsuccessful-join-seed-nodes"};
 };
 
+/// Mark: a node that may not found a cluster has asked its seed nodes several times in vain.
+struct SeedsSilent {
+  static constexpr std::string_view name = "seeds-silent";
+  static constexpr std::string_view spanish = "sin semillas";
+  static constexpr std::string_view withholds =
+      "node.status, node.serves, node.instance, node.coordinates, peers.members, peers.up-members, node.pod, "
+      "updated-replicas, rolled-out";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} cannot join a cluster",
+                             "{node} no {nodes:puede|pueden} entrar en un clúster"};
+  static constexpr Text because{
+      "no seed node answers as a member, and only the first seed node, {first}, may found a cluster",
+      "ningún nodo semilla responde como miembro, y solo el primero, {first}, puede fundar un clúster"};
+  NodeId first;
+  static void fields(Fields<SeedsSilent>& f) {
+    f("first", &SeedsSilent::first, {"the first seed node", "el primer nodo semilla"});
+  }
+};
+
+/// Mark: a leader has kept joining members waiting for a while.
+struct TooFewMembers {
+  static constexpr std::string_view name = "too-few-members";
+  static constexpr std::string_view spanish = "faltan miembros";
+  static constexpr std::string_view withholds =
+      "peers.status, peers.serves, peers.up-members, peers.oldest, peers.instance, peers.coordinates, "
+      "peers.primary";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} marks no member as Up", "{node} no marca a ningún miembro como Up"};
+  static constexpr Text because{
+      "the cluster has {members} {members:member|members}, and min-nr-of-members is {needed}",
+      "el clúster tiene {members} {members:miembro|miembros}, y min-nr-of-members vale {needed}"};
+  std::uint64_t members = 0, needed = 0;
+  static void fields(Fields<TooFewMembers>& f) {
+    f("members", &TooFewMembers::members, {"the members so far", "los miembros hasta ahora"});
+    f("needed", &TooFewMembers::needed, {"the required number", "el número necesario"});
+  }
+};
+
 /// Mark: a leader has waited for a while for a member that is unreachable.
 struct Stuck {
   static constexpr std::string_view name = "stuck";
   static constexpr std::string_view spanish = "atascado";
+  static constexpr std::string_view withholds =
+      "peers.status, peers.up-members, not peers.members, not peers.unreachable, peers.converged, "
+      "peers.oldest, peers.instance, peers.coordinates, peers.primary";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{
       "{node} cannot add or remove members, and {nodes:waits|wait} for {former:the previous instance of |}{member}",

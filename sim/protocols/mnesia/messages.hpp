@@ -100,6 +100,7 @@ struct PeerDown {
 struct Inconsistent {
   static constexpr std::string_view name = "inconsistent-database";
   static constexpr std::string_view spanish = "incoherente";
+  static constexpr std::string_view withholds = "node.running-db-nodes";
   static constexpr Text says{"{node} reports an inconsistent database with {peer}",
                              "{node} avisa de que la base de datos es incoherente con {peer}"};
   NodeId peer;
@@ -111,6 +112,7 @@ struct Inconsistent {
 struct Waits {
   static constexpr std::string_view name = "waits-for-table";
   static constexpr std::string_view spanish = "espera";
+  static constexpr std::string_view withholds = "node.table, node.side-rank, node.rows, node.replies";
   static constexpr Text says{"{node} waits for the table", "{node} espera la tabla"};
 };
 

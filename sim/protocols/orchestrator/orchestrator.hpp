@@ -38,6 +38,7 @@ struct FailsOver {
 struct HoldsBack {
   static constexpr std::string_view name = "holds-back";
   static constexpr std::string_view spanish = "no releva";
+  static constexpr std::string_view withholds = "primary, node.leader";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} does not replace {from}", "{node} no reemplaza a {from}"};
   NodeId from = kNobody;

@@ -64,9 +64,11 @@ void Patroni::decide(Ctx& ctx) {
   if (has_key_ || !report_.is_primary()) feed_watchdog(ctx, has_key_ && report_.is_running());
   if (report_.state == admin::State::stopping) return sleep(ctx);
   if (!report_.is_running()) {
+    const bool is_news = !down_since_;
     down_since_ = down_since_.value_or(ctx.now());
     if (report_.state == admin::State::stopped) order(ctx, admin::Launch{});
     const bool is_late = ctx.now() - *down_since_ >= ctx.config().primary_start_timeout;
+    if (is_news && has_key_ && !is_late) ctx.mark(KeepsKey{server_});
     return has_key_ && is_late && content_.clients.size() > 1 ? release(ctx, kSlowStart) : sleep(ctx);
   }
   down_since_.reset();
@@ -100,7 +102,7 @@ void Patroni::finish_calls(Ctx& ctx) {
   for (const NodeId agent : silent) admin::hang_up(ctx, agent);
   if (step_ == Step::racing) {
     const UserText why = objection_.empty() ? lack_of_votes(ctx) : objection_;
-    return why.empty() ? ask_store(ctx, {leased_keys::Verb::acquire, kLeader}) : abstain(ctx, why);
+    return why.empty() ? ask_store(ctx, {leased_keys::Verb::acquire, kLeader}) : abstain(ctx, why, objector_);
   }
   if (!silent.empty() || !objection_.empty()) {
     for (const NodeId agent : silent) ctx.missing(agent, began_);
@@ -151,12 +153,12 @@ void Patroni::race(Ctx& ctx) {
   call_agents(ctx, Step::racing, rivals);
 }
 
-void Patroni::abstain(Ctx& ctx, const UserText& why) {
+void Patroni::abstain(Ctx& ctx, const UserText& why, NodeId rival) {
   if (!std::exchange(has_abstained_, true)) {
     Because because{.says = why, .marks = {race_}};
     if (contains(set_union(strangers_to(kSync), strangers_to(kFailsafe)), ctx.self()))
       because.marks.insert(because.marks.begin(), new_name_);
-    ctx.mark(admin::Abstains{}, because);
+    ctx.mark(admin::Abstains{server_, admin::server_of(ctx, rival)}, because);
   }
   follow(ctx, kNobody);
 }

@@ -50,6 +50,7 @@ struct Races {
 struct Acquires {
   static constexpr std::string_view name = "takes-key";
   static constexpr std::string_view spanish = "toma la clave";
+  static constexpr std::string_view withholds = "others.has-key";
   static constexpr Text says{"{node} takes the leader key", "{node} toma la clave de líder"};
 };
 
@@ -62,9 +63,14 @@ struct Releases {
 struct LosesStore {
   static constexpr std::string_view name = "store-lost";
   static constexpr std::string_view spanish = "sin almacén";
+  static constexpr std::string_view withholds = "server.primary, node.has-key";
   static constexpr Text says{"{node} cannot renew the lease", "{node} no puede renovar su concesión"};
   static constexpr Text because{"the store has not answered within retry-timeout",
                                 "el almacén no ha respondido dentro de retry-timeout"};
+  NodeId server = kNobody;
+  static void fields(Fields<LosesStore>& f) {
+    f("server", &LosesStore::server, {"its server", "su servidor"});
+  }
 };
 
 struct FindsStore {
@@ -72,6 +78,20 @@ struct FindsStore {
   static constexpr std::string_view spanish = "con almacén";
   static constexpr std::string_view ends = "store-lost";
   static constexpr Text says{"{node} reaches the store again", "{node} vuelve a alcanzar el almacén"};
+};
+
+/// Marked once each time that the leader finds its server stopped.
+struct KeepsKey {
+  static constexpr std::string_view name = "keeps-key";
+  static constexpr std::string_view spanish = "conserva la clave";
+  static constexpr std::string_view withholds = "primary, peers.has-key";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} keeps the leader key while {server} starts",
+                             "{node} conserva la clave de líder mientras arranca {server}"};
+  static constexpr Text because{"primary-start-timeout has not passed",
+                                "no ha vencido primary-start-timeout"};
+  NodeId server;
+  static void fields(Fields<KeepsKey>& f) { f("server", &KeepsKey::server, {"its server", "su servidor"}); }
 };
 
 struct Demotes {

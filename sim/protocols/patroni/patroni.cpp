@@ -107,7 +107,7 @@ void Patroni::try_next_member(Ctx& ctx) {
   has_key_ = false;
   if (std::exchange(has_store_, false)) {
     for (const NodeId member : members) ctx.missing(member, asked_store_);
-    ctx.mark(LosesStore{});
+    ctx.mark(LosesStore{server_});
     lost_store_ = ctx.last_mark();
   }
   inspect(ctx);
@@ -170,6 +170,7 @@ void Patroni::on_message(Ctx& ctx, NodeId, const admin::Report& report) {
 void Patroni::call_agents(Ctx& ctx, Step step, const NodeSet& agents) {
   step_ = step;
   objection_ = {};
+  objector_ = kNobody;
   pending_ = set_difference(agents, NodeSet{ctx.self()});
   for (const NodeId agent : pending_)
     step == Step::racing ? admin::call<Port>(ctx, agent, AskPosition{})
@@ -180,7 +181,10 @@ void Patroni::call_agents(Ctx& ctx, Step step, const NodeSet& agents) {
 
 void Patroni::take_answer(Ctx& ctx, NodeId agent, const UserText& objection) {
   if (step_ == Step::leaving || std::erase(pending_, agent) == 0) return;
-  if (objection_.empty()) objection_ = objection;
+  if (objection_.empty() && !objection.empty()) {
+    objection_ = objection;
+    objector_ = agent;
+  }
   if (pending_.empty()) finish_calls(ctx);
 }
 

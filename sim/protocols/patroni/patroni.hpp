@@ -54,7 +54,7 @@ struct Patroni {
   using Serves = List<Port, leased_keys::Replies, admin::Reports>;
   using Calls = List<leased_keys::Port, admin::Port>;
   using Marks = List<Races, Acquires, Releases, LosesStore, FindsStore, Demotes, StaysInFailsafe,
-                     NamesReplicas, LosesReplica, admin::Abstains, HasNewName>;
+                     NamesReplicas, LosesReplica, admin::Abstains, HasNewName, KeepsKey>;
   enum class Timer : std::uint8_t { loop, store, server, agents, replica, exit };
   static constexpr std::string_view timer_names[] = {"loop", "store", "server", "agents", "replica", "exit"};
 
@@ -122,7 +122,8 @@ struct Patroni {
   void race(Ctx& ctx);
   void follow(Ctx& ctx, NodeId leader);
   void lead(Ctx& ctx);
-  void abstain(Ctx& ctx, const UserText& why);
+  /// `rival` is the agent whose answer is the reason.
+  void abstain(Ctx& ctx, const UserText& why, NodeId rival = kNobody);
   void demote(Ctx& ctx, const Because& because);
   void release(Ctx& ctx, const Text& why);
   /// Returns false if the key has that value.
@@ -171,6 +172,7 @@ struct Patroni {
   /// The agents that this one waits for, and those that wait for its position.
   NodeSet pending_, askers_;
   UserText objection_;
+  NodeId objector_ = kNobody;
   /// In a race: the agents whose servers run and are not ahead.
   NodeSet votes_;
   /// With quorum commit: the replicas that have caught up, and the time before which a new leader drops none.

@@ -87,6 +87,7 @@ struct PrimaryBackupPort {
 struct Promote {
   static constexpr std::string_view name = "promote";
   static constexpr std::string_view spanish = "primario";
+  static constexpr std::string_view withholds = "others.primary";
   static constexpr Text says{"{node} becomes primary", "{node} pasa a ser primario"};
   static constexpr Text because{
       "the previous primary, {suspect}, seems to be gone; epoch {epoch} begins",

@@ -23,7 +23,8 @@ void PrimaryBackup::Config::fields(Fields<Config>& f) {
      "cada cuánto anuncia el primario su papel a todas las réplicas"})
       .at_least(std::chrono::milliseconds{1});
   f("durable", &Config::durable,
-    {"the log survives a crash", "el registro de escrituras sobrevive a una caída"});
+    {"the log survives a crash", "el registro de escrituras sobrevive a una caída"})
+      .protects_data();
 }
 
 PrimaryBackup::PrimaryBackup(const Config& config, const Durable& saved) : durable(saved) {

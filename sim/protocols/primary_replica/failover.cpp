@@ -15,6 +15,7 @@ void PrimaryReplica::on_start(Ctx& ctx) {
 
 void PrimaryReplica::recover(Ctx& ctx) {
   if (!ctx.config().appendonly) {
+    if (const std::uint64_t count = durable.log.last().value; count != 0) ctx.mark(StartsEmpty{count});
     durable.log = {};
     durable.times.clear();
     durable.unflushed = 0;

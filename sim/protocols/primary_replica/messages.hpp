@@ -87,6 +87,7 @@ struct Port {
 struct Promoted {
   static constexpr std::string_view name = "promote";
   static constexpr std::string_view spanish = "primario";
+  static constexpr std::string_view withholds = "others.primary";
   static constexpr Text says{"{node} becomes primary with {writes} {writes:write|writes}",
                              "{node} pasa a ser primario con {writes} {writes:escritura|escrituras}"};
   static constexpr Text because{"it was promoted; epoch {epoch} begins",
@@ -118,6 +119,7 @@ struct Demoted {
 struct Fenced {
   static constexpr std::string_view name = "fence";
   static constexpr std::string_view spanish = "se aísla";
+  static constexpr std::string_view withholds = "node.primary";
   static constexpr Text says{"{node} stops accepting writes", "{node} deja de aceptar escrituras"};
   static constexpr Text because{"its role as primary was not confirmed in time",
                                 "no se le confirmó a tiempo que sigue siendo el primario"};
@@ -127,6 +129,7 @@ struct Fenced {
 struct Disconnected {
   static constexpr std::string_view name = "disconnect";
   static constexpr std::string_view spanish = "desconecta";
+  static constexpr std::string_view withholds = "node.streaming";
   static constexpr Text says{"{node} gets no more writes from {primary}",
                              "{node} ya no recibe escrituras de {primary}"};
   NodeId primary;
@@ -174,6 +177,7 @@ struct StayedOut {
   static constexpr std::string_view name = "stay-out";
   static constexpr std::string_view spanish = "queda fuera";
   static constexpr std::string_view comes_of = "promote";
+  static constexpr std::string_view withholds = "node.streaming, node.received, node.applied";
   static constexpr Text says{"{node} does not follow {primary}, which lacks {count} of its writes",
                              "{node} no sigue a {primary}, que no tiene {count} de sus escrituras"};
   std::uint64_t count = 0;
@@ -189,6 +193,7 @@ struct StayedOut {
 struct LeftBehind {
   static constexpr std::string_view name = "left-behind";
   static constexpr std::string_view spanish = "rezagada";
+  static constexpr std::string_view withholds = "node.streaming, node.received, node.applied";
   static constexpr Text says{
       "{node} cannot catch up with {primary}: it lacks {count} {count:write|writes}",
       "{node} ya no puede alcanzar a {primary}: le {count:falta|faltan} {count} {count:escritura|escrituras}"};
@@ -216,11 +221,27 @@ struct Forgot {
   }
 };
 
+/// Mark: a server without persistence has restarted.
+struct StartsEmpty {
+  static constexpr std::string_view name = "starts-empty";
+  static constexpr std::string_view spanish = "arranca vacío";
+  static constexpr std::string_view withholds = "node.received, node.applied";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} restarts without its {count} {count:write|writes}",
+                             "{node} se reinicia sin {count:su escritura|sus {count} escrituras}"};
+  static constexpr Text because{"appendonly is off", "appendonly está desactivado"};
+  std::uint64_t count = 0;
+  static void fields(Fields<StartsEmpty>& f) {
+    f("count", &StartsEmpty::count, {"writes that it had before", "escrituras que tenía antes"});
+  }
+};
+
 /// Mark: a semi-synchronous primary goes on without its replicas.
 struct FellBack {
   static constexpr std::string_view name = "fall-back";
   static constexpr std::string_view spanish = "sigue solo";
   static constexpr std::string_view ends = "lacks-replicas";
+  static constexpr std::string_view withholds = "not node.fallen-back";
   static constexpr Text says{
       "{node} continues without its replicas: {count} {count:write was|writes were} waiting",
       "{node} sigue sin sus réplicas: {count:esperaba|esperaban} {count} {count:escritura|escrituras}"};

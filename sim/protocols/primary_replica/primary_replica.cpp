@@ -222,6 +222,7 @@ void PrimaryReplica::stop_waiting_if_late(Ctx& ctx) {
     own.waits = false;
     if (std::exchange(own.lacks_replicas, false) && own.lost_standby != kNobody)
       ctx.missing(own.lost_standby, own.lost_heard);
+    else if (!own.standbys.empty()) ctx.missing(own.standbys.begin()->first, own.waiting.front().since);
     ctx.mark(FellBack{own.waiting.size()});
     ctx.wrote(kReplicas);
   }

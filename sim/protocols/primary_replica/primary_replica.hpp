@@ -119,7 +119,7 @@ struct PrimaryReplica {
   using Calls = List<RegisterReplies, failover::Reports, admin::Reports, RegisterErrors>;
   using Marks =
       List<Promoted, Demoted, Fenced, Disconnected, Followed, Rewound, StayedOut, FellBack, WaitsAgain,
-           LeftBehind, Forgot, LacksReplicas, HasReplicas, Stopped, Started, RefusesWrites>;
+           LeftBehind, Forgot, LacksReplicas, HasReplicas, Stopped, Started, RefusesWrites, StartsEmpty>;
   using Commands = List<failover::Promote, failover::Follow, Kill, Start>;
   enum class Timer : std::uint8_t { alive, connect, apply, late, lease, flush, own_writes, start, watchdog };
   static constexpr std::string_view timer_names[] = {"alive", "connect",    "apply", "late",    "lease",

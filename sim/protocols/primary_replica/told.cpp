@@ -84,7 +84,8 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
       {"with redis, replicas report every second and copy even an empty primary, and semi-sync means WAIT",
        "con redis, las réplicas informan cada segundo y copian incluso un primario vacío, y semi-sync equivale a WAIT"});
   f("appendonly", &Config::appendonly,
-    {"whether the data survives a restart", "si los datos sobreviven a un reinicio"});
+    {"whether the data survives a restart", "si los datos sobreviven a un reinicio"})
+      .protects_data();
   f("min-replicas-to-write", &Config::min_replicas_to_write,
     {"the primary refuses writes unless so many replicas answer",
      "el primario rechaza las escrituras si no responden tantas réplicas"});

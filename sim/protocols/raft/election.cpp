@@ -45,6 +45,7 @@ void Server::handle(Host& host, NodeId from, const RequestVote& request) {
     restart_election_timer(host);
     if (std::exchange(state_.vote, from) != from) host.mark(Voted{state_.term, from});
   }
+  if (is_free && !is_up_to_date) host.mark(VoteRefused{from});
   host.send(from, Vote{grants ? request.term : state_.term, grants, request.is_pre_vote});
 }
 
@@ -90,7 +91,8 @@ void Server::become_leader(Host& host) {
 void Server::handle(Host& host, NodeId from, const TransferRequest& request) {
   auto* const leader = std::get_if<Leader>(&role_);
   if (leader == nullptr) return pass_to_leader(host, from, request);
-  if (!configuration().is_voter(request.target)) return host.mark(Refused{Refused::Reason::no_voter});
+  if (!configuration().is_voter(request.target))
+    return host.mark(Refused{.reason = Refused::Reason::no_voter, .target = request.target});
   if (leader->transfer_to == request.target) return;
   leader->transfer_to = request.target == self_ ? kNobody : request.target;
   if (leader->transfer_to == kNobody) return;

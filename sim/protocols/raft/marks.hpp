@@ -44,6 +44,7 @@ struct Voted {
 struct Elected {
   static constexpr std::string_view name = "elected";
   static constexpr std::string_view spanish = "elegido";
+  static constexpr std::string_view withholds = "others.leader";
   static constexpr Text says{"{node} becomes leader of term {term}",
                              "{node} pasa a ser líder del mandato {term}"};
   static constexpr Text because{"the votes of {voters} are a majority", "los votos de {voters} son mayoría"};
@@ -102,6 +103,7 @@ M shortage(const Configuration& members, const NodeSet& silent) {
 struct LostQuorum {
   static constexpr std::string_view name = "lost-quorum";
   static constexpr std::string_view spanish = "sin quórum";
+  static constexpr std::string_view withholds = "node.leader, node.state, node.committed, node.replies";
   static constexpr Text says{
       "{node} steps down with only {heard} of {voters} voters (without {silent})",
       "{node} deja de ser líder al contar solo con {heard} de {voters} votantes (sin {silent})"};
@@ -114,6 +116,8 @@ struct LostQuorum {
 struct Unanswered {
   static constexpr std::string_view name = "no-majority";
   static constexpr std::string_view spanish = "sin mayoría";
+  static constexpr std::string_view withholds =
+      "node.leader, node.state, node.follows, node.committed, node.replies";
   static constexpr Text says{"{node} can count on only {heard} of {voters} voters (without {silent})",
                              "{node} solo cuenta con {heard} de {voters} votantes (sin {silent})"};
   NodeSet silent;
@@ -135,6 +139,7 @@ struct Transfer {
 struct TransferFailed {
   static constexpr std::string_view name = "transfer-failed";
   static constexpr std::string_view spanish = "traspaso fallido";
+  static constexpr std::string_view withholds = "target.leader, target.state";
   static constexpr Text says{"{node} abandons the transfer to {target} and stays leader",
                              "{node} abandona el traspaso a {target} y sigue siendo líder"};
   static constexpr Text because{"{target} did not take over in time", "{target} no tomó el relevo a tiempo"};
@@ -228,9 +233,26 @@ struct LogLost {
       "un servidor Raft había perdido su disco y terminó, como hace etcd. Quítelo con raft.remove y vuelva a añadirlo, o escriba \"disk\": \"kept\" en su paso."};
 };
 
+/// Marked once for each candidate, until the server knows another leader.
+struct VoteRefused {
+  static constexpr std::string_view name = "vote-refused";
+  static constexpr std::string_view spanish = "niega el voto";
+  static constexpr std::string_view withholds = "candidate.leader, candidate.state";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} refuses to vote for {candidate}",
+                             "{node} le niega el voto a {candidate}"};
+  static constexpr Text because{"the log of {candidate} is less up to date",
+                                "el registro de {candidate} está menos al día"};
+  NodeId candidate;
+  static void fields(Fields<VoteRefused>& f) {
+    f("candidate", &VoteRefused::candidate, {"the candidate", "el candidato"});
+  }
+};
+
 struct LastVoter {
   static constexpr std::string_view name = "last-voter";
   static constexpr std::string_view spanish = "último votante";
+  static constexpr std::string_view withholds = "not peers.voters";
   static constexpr Text says{"{node} refuses to remove the last voter",
                              "{node} se niega a quitar al último votante"};
   static constexpr Text warning{
@@ -241,6 +263,8 @@ struct LastVoter {
 struct Refused {
   static constexpr std::string_view name = "command-refused";
   static constexpr std::string_view spanish = "rechaza una orden";
+  static constexpr std::string_view withholds =
+      "peers.voters, not peers.voters, peers.learners, not peers.learners, target.leader, target.state";
   static constexpr Text says{"{node} refuses the command", "{node} rechaza la orden"};
   static constexpr Text because{"{reason}", "{reason}"};
   static constexpr Text kBehind{"the learner has less than 90 % of the log",
@@ -249,6 +273,8 @@ struct Refused {
   Reason reason = Reason::no_leader;
   /// The learner that is behind.
   NodeId learner = kNobody;
+  /// The target of a refused transfer.
+  NodeId target = kNobody;
   static void fields(Fields<Refused>& f) {
     static constexpr std::string_view kWords[] = {"no-leader", "new-leader", "busy",
                                                   "no-change", "behind",     "no-voter"};
@@ -261,13 +287,14 @@ struct Refused {
                                      kBehind,
                                      {"only a voter can lead", "solo un votante puede ser líder"}};
     f.word("reason", &Refused::reason, kWords, {"the reason", "el motivo"}).said(kSaid);
+    f("target", &Refused::target, {"the intended leader", "el líder previsto"});
   }
 };
 
 template <template <class...> class Of>
 using AllMarks = Of<PreVote, Campaign, Voted, Elected, FirstCommit, Deposed, LostQuorum, Unanswered, Transfer,
                     TransferFailed, Resigned, SlowSync, Truncate, Installed, ChangeBegun, MembersChanged,
-                    LogLost, LastVoter, Refused>;
+                    LogLost, LastVoter, Refused, VoteRefused>;
 using Mark = AllMarks<std::variant>;
 
 }  // namespace netsplit::raft

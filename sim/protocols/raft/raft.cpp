@@ -143,6 +143,7 @@ void Raft::finish_step(Ctx& ctx, Host& host) {
   if (std::exchange(known_leader_, server().leader()) != server().leader()) {
     ctx.wrote(kLeader);
     has_marked_unanswered_ = false;
+    refused_candidates_.clear();
     ctx.indicate(consensus::LeaderChanged{server().is_leader(), ctx.config().election_timeout});
     propose_held(ctx, host);
     repeat_reads(ctx, host, Duration{0});
@@ -198,6 +199,12 @@ std::optional<Because> Raft::explain(Ctx& ctx, const Mark& mark) {
 }
 
 void Raft::mark(Ctx& ctx, const Mark& mark) {
+  // A refused vote changes nothing at this server, so no later mark follows from it.
+  if (const auto* refused = std::get_if<VoteRefused>(&mark)) {
+    if (!contains(refused_candidates_, refused->candidate)) ctx.mark(*refused);
+    insert(refused_candidates_, refused->candidate);
+    return;
+  }
   std::optional<Because> because = explain(ctx, mark);
   std::visit([&](const auto& one) { because ? ctx.mark(one, std::move(*because)) : ctx.mark(one); }, mark);
   last_mark_ = ctx.last_mark();

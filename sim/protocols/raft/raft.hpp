@@ -233,6 +233,8 @@ struct Raft final : consensus::Service {
   /// When it last asked for votes.
   LocalTime asked_voters_{};
   bool has_marked_unanswered_ = false;
+  /// The candidates of the marks VoteRefused since the leader changed.
+  NodeSet refused_candidates_;
   /// The reason of the election that the running handler may begin. Null if netsplit finds the reason.
   const Text* election_reason_ = nullptr;
 

@@ -126,7 +126,8 @@ void ReplicatedData::Config::fields(Fields<Config>& f) {
      "solo estos nodos tienen réplicas; por defecto, todos. Se lee al arrancar el nodo"})
       .filters_peers();
   f("durable", &Config::durable,
-    {"whether the values survive a crash", "si los valores sobreviven a una caída"});
+    {"whether the values survive a crash", "si los valores sobreviven a una caída"})
+      .protects_data();
 }
 
 std::vector<UserText> ReplicatedData::refuse(const Config& config, const Surroundings& around) {

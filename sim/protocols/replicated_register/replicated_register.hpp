@@ -60,6 +60,7 @@ struct Port {
 struct Promote {
   static constexpr std::string_view name = "promote";
   static constexpr std::string_view spanish = "primario";
+  static constexpr std::string_view withholds = "others.primary";
   static constexpr Text says{"{node} becomes primary", "{node} pasa a ser primario"};
   static constexpr Text because{"{node} is the oldest member; epoch {epoch} begins",
                                 "{node} es el miembro más antiguo; empieza la época {epoch}"};

@@ -12,7 +12,8 @@ namespace {
 constexpr Duration kPromoteCommand = std::chrono::seconds{1};
 
 constexpr Text kManual{"failover is manual", "failover vale manual"},
-    kNoCandidate{"it has no server that may be promoted", "no tiene ningún servidor que pueda promoverse"},
+    kZeroPriority{"its priority is 0", "su priority vale 0"},
+    kNoCandidate{"its own server does not answer", "su propio servidor no responde"},
     kOtherLocation{"it reaches no node in the primary's location",
                    "no alcanza ningún nodo en la ubicación del primario"},
     kStillSeen{"{} still sees the primary", "{} aún ve al primario"},
@@ -215,8 +216,8 @@ void Repmgr::miss_primary(Ctx& ctx) {
       last_mark_ = ctx.last_mark();
       return enter(ctx, config.witness ? Phase::degraded : Phase::electing, Duration{0});
     case Phase::electing:
-      if (const UserText why = objection(ctx); !why.empty()) {
-        ctx.mark(admin::Abstains{}, {.says = why, .marks = {last_mark_}});
+      if (const auto [why, rival] = objection(ctx); !why.empty()) {
+        ctx.mark(admin::Abstains{server_, rival}, {.says = why, .marks = {last_mark_}});
         return enter(ctx, Phase::degraded, config.monitor_interval_secs);
       }
       // The command that promotes looks for a primary once more.
@@ -226,10 +227,11 @@ void Repmgr::miss_primary(Ctx& ctx) {
   }
 }
 
-UserText Repmgr::objection(const Ctx& ctx) const {
+Repmgr::Objection Repmgr::objection(const Ctx& ctx) const {
   const Config& config = ctx.config();
-  if (config.failover == Failover::manual) return say(kManual);
-  if (config.priority == 0 || !reports_.contains(server_)) return say(kNoCandidate);
+  if (config.failover == Failover::manual) return {say(kManual)};
+  if (config.priority == 0) return {say(kZeroPriority)};
+  if (!reports_.contains(server_)) return {say(kNoCandidate)};
   const auto location_of = [&](NodeId server) {
     return durable.locations.contains(server) ? durable.locations.at(server) : config.location;
   };
@@ -246,14 +248,14 @@ UserText Repmgr::objection(const Ctx& ctx) const {
     ++visible;
     sees_location = sees_location || record.location == location_of(durable.primary);
     if (config.primary_visibility_consensus && record.sees_primary)
-      return say(kStillSeen, ctx.name_of(daemon));
+      return {say(kStillSeen, ctx.name_of(daemon))};
     if (server != kNobody && record.priority > 0)
       best = std::max(best, std::tuple(reports_.at(server).position, record.priority, ~server.value));
   }
-  if (!sees_location) return say(kOtherLocation);
-  if (2 * visible <= others.size() + 1) return say(kFewVisible, visible, others.size() + 1);
+  if (!sees_location) return {say(kOtherLocation)};
+  if (2 * visible <= others.size() + 1) return {say(kFewVisible, visible, others.size() + 1)};
   const NodeId winner{~std::get<2>(best)};
-  return winner == server_ ? UserText{} : say(kBetterReplica, ctx.name_of(winner));
+  return winner == server_ ? Objection{} : Objection{say(kBetterReplica, ctx.name_of(winner)), winner};
 }
 
 void Repmgr::check_children(Ctx& ctx, const admin::Report& own) {

@@ -137,6 +137,12 @@ struct Repmgr {
   static void badge(const Repmgr& self, Badge& b);
 
  private:
+  /// The rule that forbids a promotion, and the better candidate if there is one.
+  struct Objection {
+    UserText says{};
+    NodeId rival = kNobody;
+  };
+
   /// `degraded`: it has lost or cancelled an election, and waits for any primary.
   enum class Phase : std::uint8_t { watching, retrying, electing, promoting, degraded };
 
@@ -147,7 +153,7 @@ struct Repmgr {
   void enter(Ctx& ctx, Phase phase, Duration after);
   void miss_primary(Ctx& ctx);
   /// Empty if this node wins the election.
-  UserText objection(const Ctx& ctx) const;
+  Objection objection(const Ctx& ctx) const;
   void follow(Ctx& ctx, NodeId primary);
   void check_children(Ctx& ctx, const admin::Report& own);
   /// The daemons of the other replicas and of the witnesses.

@@ -35,6 +35,7 @@ void Sentinel::seek_agreement(Ctx& ctx) {
              {.says = say(ObjectivelyDown::because), .marks = {last_mark_}});
     last_mark_ = ctx.last_mark();
   }
+  note_missed_quorum(ctx, agreeing);
   const bool stands = is_agreed_ && !failover_ && ctx.now() >= stands_from_;
   if (stands) {
     const LocalTime start = ctx.now() + draw_phase(ctx.random(), kDesync);
@@ -53,6 +54,17 @@ void Sentinel::seek_agreement(Ctx& ctx) {
     if (peer != ctx.self() &&
         (stands || !peers_.contains(peer) || ctx.now() - peers_.at(peer).heard >= kPingPeriod))
       ctx.send(peer, IsDown{durable.primary, failover_ ? durable.current_epoch : 0});
+}
+
+void Sentinel::note_missed_quorum(Ctx& ctx, std::int64_t agreeing) {
+  // While the others promote a replica, they stop answering for the old primary. So a sentinel that has
+  // seen a quorum reports none as missing.
+  has_judged_quorum_ = suspects() && (has_judged_quorum_ || is_agreed_);
+  if (!suspects() || ctx.now() - servers_.at(durable.primary).suspected <= kValidity ||
+      std::exchange(has_judged_quorum_, true))
+    return;
+  ctx.mark(QuorumMissed{durable.primary, agreeing, static_cast<std::int64_t>(ctx.config().quorum)},
+           {.says = {}, .marks = {last_mark_}});
 }
 
 /// The first candidate of an epoch gets the vote, even if the primary looks healthy from here.
@@ -148,7 +160,7 @@ UserText Sentinel::why_no_replica(const Ctx& ctx) const {
 }
 
 void Sentinel::give_up(Ctx& ctx, const UserText& why) {
-  ctx.mark(admin::Abstains{}, {.says = why, .marks = {last_mark_}});
+  ctx.mark(Abstains{}, {.says = why, .marks = {last_mark_}});
   last_mark_ = ctx.last_mark();
   failover_.reset();
 }

@@ -2,6 +2,7 @@
 // The messages between sentinels, and their marks. The marks have the names of Sentinel's events.
 
 #include "sim/node/protocol.hpp"
+#include "sim/protocols/services/server_admin.hpp"
 
 namespace netsplit::sentinel {
 
@@ -67,6 +68,34 @@ struct ObjectivelyDown {
   }
 };
 
+/// Marked once for each suspicion, when the others have had time to agree.
+struct QuorumMissed {
+  static constexpr std::string_view name = "quorum-missed";
+  static constexpr std::string_view spanish = "sin cuórum";
+  static constexpr std::string_view withholds = "primary, node.master";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} begins no failover of {primary}",
+                             "{node} no inicia el relevo de {primary}"};
+  static constexpr Text because{
+      "only {agreeing} {agreeing:sentinel suspects|sentinels suspect} it, and quorum is {quorum}",
+      "solo {agreeing} {agreeing:centinela sospecha|centinelas sospechan} de él, y quorum vale {quorum}"};
+  NodeId primary;
+  std::int64_t agreeing = 0, quorum = 0;
+  static void fields(Fields<QuorumMissed>& f) {
+    f("primary", &QuorumMissed::primary, {"the primary", "el primario"});
+    f("agreeing", &QuorumMissed::agreeing,
+      {"the sentinels that suspect it", "los centinelas que sospechan de él"});
+    f("quorum", &QuorumMissed::quorum, {"the required number", "el número necesario"});
+  }
+};
+
+/// A sentinel decides for all servers, and has none of its own.
+struct Abstains {
+  static constexpr std::string_view name = admin::Abstains::name, spanish = admin::Abstains::spanish;
+  static constexpr std::string_view withholds = "primary, node.master";
+  static constexpr Text says = admin::Abstains::says;
+};
+
 struct TriesFailover {
   static constexpr std::string_view name = "try-failover";
   static constexpr std::string_view spanish = "se presenta";
@@ -123,12 +152,23 @@ struct SplitVote {
                                 "también se han presentado otros centinelas"};
 };
 
+struct TiltEnds {
+  static constexpr std::string_view name = "tilt-ends";
+  static constexpr std::string_view spanish = "fin del tilt";
+  static constexpr std::string_view ends = "tilt";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} makes decisions again", "{node} vuelve a tomar decisiones"};
+  static constexpr Text because{"30 s have passed", "han pasado 30 s"};
+};
+
 struct Tilts {
   static constexpr std::string_view name = "tilt";
   static constexpr std::string_view spanish = "tilt";
-  static constexpr Text says{"{node} suspends its decisions for 30 s",
+  static constexpr std::string_view withholds = "primary, node.master";
+  static constexpr Text says{"{node} suspends {nodes:its|their} decisions for 30 s",
                              "{node} suspende sus decisiones durante 30 s"};
-  static constexpr Text because{"its process has stood still", "su proceso ha estado detenido"};
+  static constexpr Text because{"{nodes:its process has|their processes have} stood still",
+                                "{nodes:su proceso ha estado detenido|sus procesos han estado detenidos}"};
 };
 
 }  // namespace netsplit::sentinel

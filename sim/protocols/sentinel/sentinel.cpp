@@ -89,7 +89,10 @@ void Sentinel::adopt(Ctx& ctx, NodeId primary) {
 void Sentinel::on_timer(Ctx& ctx, Timer timer) {
   if (ctx.now() - next_tick_ > kTiltTrigger) {
     acts_from_ = ctx.now() + kTiltPeriod;
+    is_tilted_ = true;
     ctx.mark(Tilts{});
+  } else if (ctx.now() >= acts_from_ && std::exchange(is_tilted_, false)) {
+    ctx.mark(TiltEnds{});
   }
   const bool is_alert = servers_.at(durable.primary).unanswered || suspects() || failover_;
   if (ctx.now() >= acts_from_) {

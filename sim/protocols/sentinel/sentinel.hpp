@@ -43,7 +43,7 @@ struct Sentinel {
   using Serves = List<admin::Reports, Port>;
   using Calls = List<admin::Port>;
   using Marks = List<SubjectivelyDown, UpAgain, ObjectivelyDown, TriesFailover, Promotes, Switches, Converts,
-                     SplitVote, Tilts, admin::Abstains>;
+                     SplitVote, Tilts, Abstains, QuorumMissed, TiltEnds>;
   enum class Timer : std::uint8_t { tick };
   static constexpr std::string_view timer_names[] = {"tick"};
 
@@ -102,6 +102,7 @@ struct Sentinel {
 
   // The election and the promotion: failover.cpp.
   void seek_agreement(Ctx& ctx);
+  void note_missed_quorum(Ctx& ctx, std::int64_t agreeing);
   void vote_for(Ctx& ctx, NodeId candidate, std::uint32_t epoch);
   void advance(Ctx& ctx, Failover& failover);
   std::size_t own_votes(const Ctx& ctx, std::uint32_t epoch) const;
@@ -116,7 +117,7 @@ struct Sentinel {
   std::map<NodeId, Server> servers_;
   std::map<NodeId, Peer> peers_;
   std::optional<Failover> failover_;
-  bool is_agreed_ = false;
+  bool is_agreed_ = false, has_judged_quorum_ = false, is_tilted_ = false;
   LocalTime next_tick_{}, next_hello_{}, acts_from_{}, stands_from_{};
   MarkId last_mark_{};
 };

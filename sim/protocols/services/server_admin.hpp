@@ -165,7 +165,14 @@ inline constexpr Text kSilentServer{
 struct Abstains {
   static constexpr std::string_view name = "no-failover";
   static constexpr std::string_view spanish = "no releva";
+  static constexpr std::string_view withholds = "server.primary";
   static constexpr Text says{"{node} promotes no server", "{node} no promueve ningún servidor"};
+  NodeId server = kNobody, rival = kNobody;
+  static void fields(Fields<Abstains>& f) {
+    f("server", &Abstains::server, {"the manager's own server", "el servidor del propio gestor"});
+    f("rival", &Abstains::rival,
+      {"the better candidate, if that is the reason", "el candidato mejor, si ese es el motivo"});
+  }
 };
 
 }  // namespace netsplit::admin

@@ -139,6 +139,7 @@ struct Port {
 struct Coordinates {
   static constexpr std::string_view name = "coordinates";
   static constexpr std::string_view spanish = "coordina";
+  static constexpr std::string_view withholds = "others.coordinates";
   static constexpr Text says{
       "{node} becomes the shard coordinator{known:, with 1 shard already allocated|, with {known} "
       "shards already allocated|}",
@@ -216,6 +217,7 @@ struct CountsOtherwise {
 struct Contradicts {
   static constexpr std::string_view name = "contradicts";
   static constexpr std::string_view spanish = "se contradice";
+  static constexpr std::string_view withholds = "node.coordinates";
   static constexpr Text says{"{node} cannot coordinate the shards: their journal contradicts itself",
                              "{node} no puede coordinar los fragmentos: su diario se contradice"};
 };

@@ -249,7 +249,7 @@ void Singleton::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::stopped: return instance_stopped(ctx);
     case Timer::ask_lease: return ask_for_lease(ctx);
     case Timer::resend_lease: return send_lease_request(ctx);
-    case Timer::lease_silent: return lease_answered(ctx, false);
+    case Timer::lease_silent: return lease_answered(ctx, std::nullopt);
     case Timer::margin: break;
   }
   const auto gone = std::find_if(leaving_.begin(), leaving_.end(), [&](const Elder& e) {

@@ -3,6 +3,7 @@
 // when it was removed. Source: apache/pekko, cluster-tools, ClusterSingletonManager.scala.
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -47,6 +48,7 @@ struct SingletonPort {
 struct InstanceStarted {
   static constexpr std::string_view name = "starts";
   static constexpr std::string_view spanish = "arranca";
+  static constexpr std::string_view withholds = "others.instance";
   static constexpr Text says{"the singleton starts on {node}", "la instancia única arranca en {node}"};
   static constexpr Text because{"{node} is now the oldest member", "{node} es ahora el miembro más antiguo"};
   /// Who had it, as far as it knows.
@@ -61,6 +63,16 @@ struct InstanceStopped {
   static constexpr std::string_view name = "stops";
   static constexpr std::string_view spanish = "se detiene";
   static constexpr Text says{"the singleton stops on {node}", "la instancia única se detiene en {node}"};
+};
+
+/// Marked once, until the node gets the lease.
+struct WaitsForLease {
+  static constexpr std::string_view name = "waits-for-lease";
+  static constexpr std::string_view spanish = "sin concesión";
+  static constexpr std::string_view withholds = "node.instance, node.coordinates";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} waits for the lease of the singleton",
+                             "{node} espera la concesión de la instancia única"};
 };
 
 struct Singleton : Single, OrderlyStop {
@@ -124,7 +136,7 @@ struct Singleton : Single, OrderlyStop {
   using Uses = List<Membership>;
   using MayUse = List<Downing>;
   using Provides = List<Single, OrderlyStop>;
-  using Marks = List<InstanceStarted, InstanceStopped>;
+  using Marks = List<InstanceStarted, InstanceStopped, WaitsForLease>;
   enum class Timer : std::uint8_t { retry, margin, stopped, ask_lease, resend_lease, lease_silent };
   static constexpr std::string_view timer_names[] = {"retry",     "margin",       "stopped",
                                                      "ask-lease", "resend-lease", "lease-silent"};
@@ -206,7 +218,8 @@ struct Singleton : Single, OrderlyStop {
   // The optional lease: leasing.cpp.
   void ask_for_lease(Ctx& ctx);
   void send_lease_request(Ctx& ctx) const;
-  void lease_answered(Ctx& ctx, bool is_granted);
+  /// Nothing stands for a lease service that has not answered.
+  void lease_answered(Ctx& ctx, std::optional<bool> answer);
   void end_lease_request(Ctx& ctx);
   void release_lease(Ctx& ctx);
 
@@ -234,6 +247,7 @@ struct Singleton : Single, OrderlyStop {
   bool exits_ = false;
   bool holds_exit_ = false;
   bool asks_before_stop_ = false;
+  bool waits_for_lease_ = false;
 };
 
 }  // namespace netsplit

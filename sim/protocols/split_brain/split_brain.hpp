@@ -106,6 +106,7 @@ struct LeaseAsked {
 struct LeaseFailed {
   static constexpr std::string_view name = "no-lease";
   static constexpr std::string_view spanish = "sin concesión";
+  static constexpr std::string_view withholds = "node.holds-lease";
   static constexpr Text says{"{node} does not get the lease", "{node} no consigue la concesión"};
   static constexpr Text because{"its request was refused or not answered in time",
                                 "su petición fue rechazada o no tuvo respuesta a tiempo"};
