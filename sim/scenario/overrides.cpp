@@ -3,6 +3,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
+#include "sim/node/population.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/scenario/params.hpp"
 #include "sim/scenario/sentences.hpp"
@@ -117,6 +118,20 @@ Json& parameters_of(Json& entry) {
   return entry.members().front().value;
 }
 
+struct ParameterName {
+  std::string protocol, parameter;
+};
+
+/// The alternative that a parameter of a shipped protocol has by default. Empty if it is no choice.
+std::string default_choice(const ParameterName& name) {
+  const auto protocol = make_registry().find(name.protocol);
+  if (protocol == nullptr) return {};
+  const auto field = std::ranges::find(protocol->parameters, name.parameter, &FieldInfo::name);
+  if (field == protocol->parameters.end() || field->choices.empty() || field->required) return {};
+  const FieldValue value = field->get(protocol->make({1, name.protocol, NodeId{0}, 1, {}})->config(0));
+  return field->choices[std::get<std::shared_ptr<const ChosenValue>>(value)->alternative].name;
+}
+
 /// One setting and whoever made it: a flag, or a line of a variant.
 class Setter {
  public:
@@ -194,6 +209,19 @@ class Setter {
     }
   }
 
+  /// The fields of the alternative that a parameter has chosen, or has by default. Null if it is no choice.
+  Json* choice_in(Json& parameters, const ParameterName& name, bool for_itself) {
+    if (parameters.find(name.parameter) == nullptr)
+      if (const std::string usual = default_choice(name); !usual.empty())
+        put(parameters, name.parameter, Json(usual), parameters.place());
+    Json* const written = parameters.find(name.parameter);
+    if (written == nullptr) return nullptr;
+    Json& choice = meant_by(*written, for_itself);
+    if (!choice.is_string() && !(choice.is_object() && choice.members().size() == 1)) return nullptr;
+    Json& fields = meant_by(parameters_of(choice), for_itself);
+    return fields.is_object() ? &fields : nullptr;
+  }
+
   void set_layer(std::string_view name, const Json& value, Place place, bool write) {
     const auto slash = name.find('/');
     const auto group = slash == std::string_view::npos ? std::string_view() : name.substr(0, slash);
@@ -217,7 +245,15 @@ class Setter {
         // Where nothing has that name, all that are of the protocol are meant, whatever they are called.
         if (!(is_name ? is_layer(entry, layer) : is_protocol(entry, layer))) return;
         Json& parameters = meant_by(parameters_of(entry), for_itself);
-        if (parameters.is_object()) put(parameters, parameter, value, place);
+        if (!parameters.is_object()) return;
+        const std::size_t inner = parameter.find('.');
+        Json* const choice =
+            inner == std::string::npos
+                ? nullptr
+                : choice_in(parameters, {entry.members().front().key, parameter.substr(0, inner)},
+                            for_itself);
+        if (choice != nullptr) put(*choice, parameter.substr(inner + 1), value, place);
+        else put(parameters, parameter, value, place);
       });
     if (is_name || is_of_protocol) return;
     if (slash != std::string_view::npos && std::find(groups.begin(), groups.end(), group) == groups.end()) {
