@@ -68,10 +68,11 @@ class RunsWithSettings {
   std::map<std::vector<std::string>, std::vector<Judgement>> judged_;
 };
 
-/// Tries the defaults of each release, the newest first.
+/// Tries the defaults of each release that the file can be written for, the newest first.
 std::vector<ChangedResult> changes_behind(std::size_t expectation, const Scenario& scenario,
                                           RunsWithSettings& runs) {
-  for (auto release = static_cast<int>(Release::current); release-- > 0;) {
+  const auto oldest = static_cast<int>(oldest_release_for(scenario));
+  for (auto release = static_cast<int>(Release::current); release-- > oldest;) {
     auto changes = proven_changes(
         changes_since(static_cast<Release>(release), scenario), scenario,
         [&](const std::vector<std::string>& sets) { return runs.is_as_stated(expectation, sets); });

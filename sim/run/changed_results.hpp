@@ -18,6 +18,9 @@ enum class Release : std::uint8_t { of_052c42f, of_527c6886, of_c2ec83e1, of_133
 /// The release that wrote a file. An unknown commit of 0.1.0 counts as the oldest.
 Release release_of(std::string_view version, std::string_view commit);
 
+/// The oldest release that has all protocols and parameters of the scenario.
+Release oldest_release_for(const Scenario& scenario);
+
 /// "0.2.0 (133b4e77)".
 std::string release_name(Release release);
 
