@@ -6,37 +6,27 @@
 #include <set>
 #include <utility>
 
+#include "sim/causes/chain_analysis.hpp"
 #include "sim/causes/counted_marks.hpp"
 #include "sim/causes/path_text.hpp"
+#include "sim/causes/refusals.hpp"
 #include "sim/causes/state_paths.hpp"
 #include "sim/causes/walk/selection.hpp"
+#include "sim/causes/wanted_states.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::causes {
 namespace {
 
-constexpr Text kGapOfStep{
-    "Gap: no recorded path leads back to {}, although the failure needs it.",
-    "Laguna: ningún camino registrado lleva hasta {}, aunque sin ello la expectativa se cumple."};
-constexpr Text kGapUnchanged{
-    "Gap: no recorded path leads to this result. A run records what nodes did, not what they left undone.",
-    "Laguna: ningún camino registrado lleva a este resultado. Una ejecución registra lo que hicieron los nodos, no lo que dejaron de hacer."};
-constexpr Text kGapUnlinked{"Gap: nothing records that these events decided the result.",
-                            "Laguna: no consta que estos eventos decidieran el resultado."};
 constexpr Text kGapUnsent{"Gap: the run does not record why no node sent the write.",
                           "Laguna: no consta por qué ningún nodo envió la escritura."};
-constexpr Text kGapLasts{"Gap: nothing records why the state lasted after that.",
-                         "Laguna: no consta por qué el estado duró después de eso."};
 constexpr Text kGapSmallShare{"Gap: the recorded causes explain only {} of this number.",
                               "Laguna: las causas registradas solo explican el {} de este número."};
 constexpr Text kGapUnrecorded{
     "Gap: the run is too long, and causes were recorded only {}.",
     "Laguna: la ejecución es demasiado larga, y solo se registraron las causas {}."};
-constexpr Text kGapNoDetail{"This run has too many nodes, so no reasons were recorded.",
-                            "Esta ejecución tiene demasiados nodos, y no se registraron los motivos."};
 constexpr Text kOtherCauses{"{0}: {1} other {1:cause|causes}", "{0}: {1:otra causa|otras {1} causas}"};
-constexpr Text kAtFirst{"at first, {}", "al principio, {}"};
 constexpr Text kReasonFor{"{1}; such cases make up {0}", "{1}; estos casos suman el {0}"};
 
 constexpr std::array kEndWords{"bottleneck", "circle",   "condition",  "lost",       "down",
@@ -82,7 +72,8 @@ class Analyst {
     // A path to the beginning of a state does not show why it was still there when it was judged.
     const bool only_begins = groups.counted == Counted::events && result_.chain.steps.empty() &&
                              witness.event == kNoEvent && first.time < witness.time;
-    describe(std::move(groups));
+    // The parts of an outage only count which server a client tried.
+    describe(std::move(groups), !shortfall || !reads_outage(*shortfall->operand));
     if (!only_begins) return;
     add_gap({"unchanged", say(kGapLasts)});
     result_.reason = say(kAtFirst, result_.reason);
@@ -103,6 +94,12 @@ class Analyst {
 
  private:
   const Row& at(RowId row) const { return walker_.at(row); }
+
+  bool reads_outage(const Operand& operand) const {
+    const auto* const value = std::get_if<operands::MetricValue>(&operand.source);
+    return value != nullptr &&
+           is_outage(blueprint_.expectations->vocabulary->metrics()[value->metric], blueprint_);
+  }
 
   /// A few explained contributions do not explain a sum that is far above its limit.
   void check_excess(const Shortfall& shortfall, Groups& groups) const {
@@ -306,7 +303,7 @@ class Analyst {
                                                      : text_.gap(first.row));
   }
 
-  void describe(Groups groups) {
+  void describe(Groups groups, bool has_sizes = true) {
     // A write may have been kept away long before the step that its path shows.
     if (groups.all.size() == 1 && !confirmed_.needed.empty())
       for (Path& path : groups.all.front().samples)
@@ -321,7 +318,7 @@ class Analyst {
     std::int64_t sum = 0, rest = 0;
     for (const PathGroup& paths : groups.all) sum += paths.amount;
     const bool has_shares =
-        groups.all.size() > 1 &&
+        has_sizes && groups.all.size() > 1 &&
         std::ranges::all_of(groups.all, [](const PathGroup& group) { return group.amount >= 0; }) && sum > 0;
     const auto share = [&](std::int64_t amount) {
       return has_shares ? both_percent(static_cast<double>(amount) / static_cast<double>(sum)) : UserText{};
@@ -332,7 +329,7 @@ class Analyst {
       if (cause.resource != kNoRow) group.resource = walker_.item_name(cause.resource);
       if (cause.fault != kNoFault) group.step = fault_name(cause.fault, blueprint_);
       for (const NodeId node : paths.nodes) group.nodes.push_back(blueprint_.node_name(node));
-      if (groups.all.size() > 1)
+      if (has_sizes && groups.all.size() > 1)
         group.size = with_remark(text_.amount(paths.amount, groups), share(paths.amount));
       group.says = text_.clause(paths, groups);
       add_fault(result_.faults, cause.fault);
@@ -342,7 +339,7 @@ class Analyst {
         result_.reason = has_shares ? say(kReasonFor, share(paths.amount), group.says) : group.says;
       result_.groups.push_back(std::move(group));
     }
-    if (groups.all.size() > Analysis::kShown)
+    if (has_sizes && groups.all.size() > Analysis::kShown)
       result_.rest = say(kOtherCauses, with_remark(text_.amount(rest, groups), share(rest)),
                          groups.all.size() - Analysis::kShown);
     add_gaps(groups);
@@ -371,39 +368,22 @@ class Analyst {
   std::set<RowId> listed_;
 };
 
-/// Adds the steps, faults and marks of a chain. Such steps have no rows.
-void add_chain(const WhyChain& chain, const Simulation& simulation, const Story& story, Analysis& result) {
-  const Blueprint& blueprint = simulation.blueprint();
-  add_faults(result.faults, chain.faults_besides);
-  const std::size_t first = result.steps.size();
-  if (!chain.steps.empty() && chain.steps.back().fault != kNoFault) {
-    const WhyStep& root = chain.steps.back();
-    result.steps.push_back({.kind = "step",
-                            .time = story.span_of(root.fault, root.time).first,
-                            .step = fault_name(root.fault, blueprint)});
-  }
-  for (auto step = chain.steps.rbegin(); step != chain.steps.rend(); ++step) {
-    add_fault(result.faults, step->fault);
-    result.steps.push_back(
-        {.kind = "reason",
-         .time = step->time,
-         .duration = result.steps.size() == first ? Duration{0} : step->time - result.steps.back().time,
-         .step = step->fault == kNoFault ? "" : fault_name(step->fault, blueprint)});
-  }
-  for (std::uint32_t mark = chain.mark; mark != SentMessage::kNoMark; mark = story.marks()[mark].reason.mark)
-    result.marks.push_back(mark);
-  for (const WhyChain& other : chain.also) add_chain(other, simulation, story, result);
-  for (const WhyChain& branch : chain.branches) add_chain(branch, simulation, story, result);
-}
-
 }  // namespace
 
 Analysis analyse(const Simulation& simulation, const Story& story, std::size_t expectation,
                  const Confirmed& confirmed) {
   const Judgement& judgement = simulation.judge().judgements()[expectation];
   const bool has_failed = judgement.verdict == Verdict::failed;
-  Analysis result{.chain = why_state(simulation, story, expectation, confirmed.to_blame)};
-  if (has_failed && judgement.witness && story.graph() != nullptr) {
+  const bool has_witness = has_failed && judgement.witness;
+  Withholding withheld =
+      has_witness ? why_withheld(simulation, story, expectation, confirmed) : Withholding{};
+  const bool is_refused = !withheld.refusal.steps.empty();
+  Analysis result{.chain = is_refused ? std::move(withheld.refusal)
+                                      : why_state(simulation, story, expectation, confirmed.to_blame)};
+  if (has_witness && !is_refused && judgement.witness->event == kNoEvent && !result.chain.steps.empty() &&
+      !may_blame(result.chain.steps.back().fault, &confirmed.needed))
+    result.chain = why_kept(std::move(result.chain), simulation, story, judgement.witness->time);
+  if (has_witness && result.chain.start == WhyChain::Start::event && story.graph() != nullptr) {
     auto shortfall = shortfall_of(simulation, *story.graph(), expectation);
     // A field of a node that is down reads 0.
     if (shortfall && !shortfall->nodes.empty() && !result.chain.steps.empty() &&
@@ -418,31 +398,12 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
   if (confirmed.deadline && judgement.witness && story.graph() != nullptr)
     Analyst(simulation, story, confirmed, result)
         .analyse_lateness(judgement.witness->event, *confirmed.deadline);
-  add_chain(result.chain, simulation, story, result);
-  const WhyChain& chain = result.chain;
-  if (result.groups.empty() && chain.steps.empty()) {
-    if (has_failed)
-      result.gaps.push_back({story.has_detail() ? "unchanged" : "unrecorded",
-                             say(story.has_detail() ? kGapUnchanged : kGapNoDetail)});
-    return result;
-  }
-  if (!has_failed && confirmed.needed.empty()) return result;
-  if (chain.is_only_meanwhile ||
-      (chain.is_unmarked && chain.steps.size() == 1 && chain.steps.front().fault == kNoFault))
-    result.gaps.push_back({"unchanged", say(kGapUnlinked)});
-  // The chain only says that a node was down, and the node has come back.
-  if (has_failed && result.groups.empty() && chain.steps.size() == 1 && chain.mark == SentMessage::kNoMark &&
-      !chain.is_unmarked && judgement.witness &&
-      story.trouble_by(chain.steps.front().fault, judgement.witness->time) == nullptr &&
-      story.span_of(chain.steps.front().fault, judgement.witness->time).second < judgement.witness->time)
-    result.gaps.push_back({"unchanged", say(kGapLasts)});
-  for (const FaultId step : confirmed.needed)
-    if (!std::binary_search(result.faults.begin(), result.faults.end(), step))
-      result.gaps.push_back(
-          {.kind = "step",
-           .says = say(kGapOfStep, fault_in_sentence(step, simulation.blueprint(),
-                                                     simulation.receipts()[step.index()].first_begin)),
-           .step = fault_name(step, simulation.blueprint())});
+  if (!withheld.holder.steps.empty() && result.reason.empty() &&
+      (result.chain.steps.empty() || result.chain.is_only_meanwhile))
+    result = {.chain = std::move(withheld.holder)};
+  if (!withheld.rival.empty() && result.chain.mark != SentMessage::kNoMark && result.chain.verdict.empty())
+    result.chain.verdict = with_rival(result.chain, withheld.rival, story, simulation.blueprint());
+  finish_with_chain(result, {simulation, story, expectation}, confirmed);
   return result;
 }
 

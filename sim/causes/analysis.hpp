@@ -45,6 +45,12 @@ struct Analysis {
     UserText text;
     std::vector<UserText> remarks{};
     FaultId fault = kNoFault;
+    /// As in WhyStep.
+    std::uint32_t mark = SentMessage::kNoMark;
+    NodeId stopped = kNobody;
+    /// For a row of the graph: its node and the other node, its event, and its message. Each may be none.
+    NodeId node = kNobody, other = kNobody;
+    EventId event = kNoEvent, message = kNoEvent;
   };
   struct Part {
     Duration time{0};

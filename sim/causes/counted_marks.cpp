@@ -75,6 +75,26 @@ std::optional<std::uint32_t> end_of_loop(const std::vector<std::uint32_t>& marks
   return static_cast<std::uint32_t>(longest - rounds.begin());
 }
 
+/// The marks that lead to the most frequent set of faults. Requires at least one.
+std::vector<std::uint32_t> largest_part(const std::vector<std::uint32_t>& marks, const Story& story) {
+  std::map<std::vector<FaultId>, std::vector<std::uint32_t>> parts;
+  for (const std::uint32_t mark : marks) parts[story.marks()[mark].faults].push_back(mark);
+  return std::ranges::max_element(parts, {}, [](const auto& part) { return part.second.size(); })->second;
+}
+
+/// A mark of the same kind as `first` that belongs to the largest group, or else `first`.
+std::uint32_t mark_of_group(std::uint32_t first, const PathGroup& group, const Story& story,
+                            const Walker& walker) {
+  const ToldMark& known = story.marks()[first];
+  for (const Path& path : group.samples) {
+    if (path.row == kNoRow || walker.at(path.row).kind == Row::Kind::ended) continue;
+    for (const std::uint32_t i : story.marks_of(walker.graph().event_of(path.row)))
+      if (const ToldMark& mark = story.marks()[i]; mark.layer == known.layer && mark.index == known.index)
+        return mark.faults == known.faults ? first : i;
+  }
+  return first;
+}
+
 /// Counts the marks by their faults. Empty if none has a fault.
 UserText shares_of_faults(const std::vector<std::uint32_t>& marks, const Story& story,
                           const Blueprint& blueprint) {
@@ -124,9 +144,16 @@ WhyChain why_counted(const Simulation& simulation, const Story& story, std::size
   const std::uint32_t turn = *std::find_if(marks.rbegin(), marks.rend(), [&](std::uint32_t i) {
     return story.marks()[i].event == witness.since->event;
   });
-  if (turn == marks.back() || witness.event != kNoEvent || judgement.verdict != Verdict::failed)
+  if (witness.event != kNoEvent || judgement.verdict != Verdict::failed)
     return why_mark(simulation, story, turn);
-  WhyChain chain = why_mark(simulation, story, end_of_loop(marks, story).value_or(turn));
+  const std::vector<std::uint32_t> part = largest_part(marks, story);
+  const auto is_alike = [&](std::uint32_t i) {
+    return story.marks()[i].faults == story.marks()[turn].faults;
+  };
+  const bool is_typical = std::ranges::count_if(marks, is_alike) == std::ssize(part);
+  if (turn == marks.back() && is_typical) return why_mark(simulation, story, turn);
+  WhyChain chain =
+      why_mark(simulation, story, end_of_loop(marks, story).value_or(is_typical ? turn : part.front()));
   if (story.marks_told() == story.marks().size())
     chain.besides = joined(chain.besides, " ", shares_of_faults(marks, story, simulation.blueprint()));
   return chain;
@@ -146,8 +173,11 @@ WhyChain why_number(const Simulation& simulation, const Story& story, const Walk
   if (paths.groups.counted == Groups::Counted::value && of_state.mark != SentMessage::kNoMark &&
       !of_state.is_only_meanwhile &&
       ((needs_mark && std::ranges::any_of(groups, begins_with_mark)) ||
-       !why_counted(simulation, story, expectation).steps.empty()))
-    return of_state;
+       !why_counted(simulation, story, expectation).steps.empty())) {
+    const std::uint32_t mark =
+        shortfall.nodes.empty() ? mark_of_group(of_state.mark, groups.front(), story, walker) : of_state.mark;
+    return mark == of_state.mark ? of_state : why_mark(simulation, story, mark);
+  }
   const auto is_explained = [](const PathGroup& group) { return group.example().cause.is_found(); };
   if (shortfall.is_too_high || shortfall.nodes.size() != 1 || std::ranges::any_of(groups, is_explained))
     return {};

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/causes/path_text.hpp"
+#include "sim/causes/wanted_states.hpp"
 #include "sim/story/subjects.hpp"
 #include "sim/words/fault_text.hpp"
 
@@ -135,10 +136,14 @@ EndedTime time_in_question(const Simulation& simulation, const Story& story, std
     for (const LaneLog::Change& change : story.lanes().property(metric.of))
       if (change.to == LaneState::on && change.at > story.moments().front().time)
         return {{story.moments().front().time, change.at}, change.event};
-  if (metric.kind != MetricInfo::Kind::property_seconds) return {};
+  std::optional<std::size_t> property = metric.of;
+  if (metric.kind != MetricInfo::Kind::property_seconds)
+    property = judgement.verdict == Verdict::failed ? wanted_states(simulation, story, expectation).vacancy
+                                                    : std::nullopt;
+  if (!property) return {};
   EndedTime ended =
-      longest_period(story.lanes().property(metric.of), plan.measure_from, judgement.witness->time);
-  ended.time.property = plan.vocabulary->properties()[metric.of].name;
+      longest_period(story.lanes().property(*property), plan.measure_from, judgement.witness->time);
+  ended.time.property = plan.vocabulary->properties()[*property].name;
   return ended;
 }
 
@@ -181,6 +186,7 @@ class Divider {
   void add(SimTime begin, DurationPart part) {
     part.time = reached() - std::max(begin, result_.from);
     if (part.time <= Duration{0}) return;
+    part.end = reached();
     result_.unexplained -= part.time;
     const auto same = std::ranges::find(result_.parts, part.key, &DurationPart::key);
     if (same == result_.parts.end()) return result_.parts.push_back(std::move(part));
@@ -226,7 +232,8 @@ class Divider {
     const DurationPart until{.key = {name_of(mark.layer), kMarkWait,
                                      blueprint_.protocols[mark.layer.index()]->marks[mark.index].name},
                              .says = say(kUntilMark, says_of(mark, blueprint_)),
-                             .layer = mark.layer};
+                             .layer = mark.layer,
+                             .mark = story_.position_of(mark.id)};
     if (!has_earlier && !reason.absence) {
       const DividedTime before = result_;
       const std::uint32_t next = follow_rows(mark.event);

@@ -23,6 +23,9 @@ struct DurationPart {
   LayerId layer = kNoLayer;
   /// How often the path has this wait.
   int count = 1;
+  /// The end of its last wait, and the mark that ended it, if one did.
+  SimTime end{};
+  std::uint32_t mark = SentMessage::kNoMark;
 };
 
 struct DividedTime {

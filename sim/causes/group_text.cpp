@@ -132,7 +132,7 @@ UserText PathText::summary(const Groups& groups, const Shortfall& shortfall) con
 }
 
 UserText PathText::clause(const PathGroup& group, const Groups& groups) const {
-  constexpr Text kForExample{"for example, {}", "por ejemplo, {}"};
+  constexpr Text kForExample{"in a typical case, {}", "en un caso típico, {}"};
   const UserText text = clause(group.example().cause, group, groups);
   const auto differs = [&](const Path& path) { return clause(path.cause, group, groups).en != text.en; };
   return std::ranges::any_of(group.samples, differs) ? say(kForExample, text) : text;

@@ -111,6 +111,15 @@ UserText because_of(const ToldMark& mark, const Story& story, const Blueprint& b
                                                       : reason;
 }
 
+UserText rule_of(const ToldMark& mark, const Blueprint& blueprint) {
+  const Text& declared = blueprint.protocols[mark.layer.index()]->marks[mark.index].because;
+  return !mark.because.empty() || declared.empty() ? mark.because : filled(declared, mark, blueprint);
+}
+
+UserText with_rule(const ToldMark& mark, const Blueprint& blueprint) {
+  return with_reason(says_of(mark, blueprint), with_pronoun(rule_of(mark, blueprint), mark, blueprint));
+}
+
 bool only_follows_another(const ToldMark& mark, const Story& story, const Blueprint& blueprint) {
   return mark.because.empty() && blueprint.protocols[mark.layer.index()]->marks[mark.index].because.empty() &&
          reason_words(mark, story, blueprint, Length::brief).is_clause;

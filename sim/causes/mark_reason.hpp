@@ -24,6 +24,12 @@ enum class Length : std::uint8_t {
 ReasonWords reason_words(const ToldMark& mark, const Story& story, const Blueprint& blueprint,
                          Length length = Length::whole);
 
+/// The rule that the mark's author gives or declares. May be empty.
+UserText rule_of(const ToldMark& mark, const Blueprint& blueprint);
+
+/// The mark's sentence with its rule, if it has one.
+UserText with_rule(const ToldMark& mark, const Blueprint& blueprint);
+
 /// Joins a sentence and its reason: "a steps down, because a received a later epoch". A reason that starts
 /// with "meanwhile" or "before" is not a cause, so it follows a semicolon.
 UserText with_reason(const UserText& says, const UserText& because);

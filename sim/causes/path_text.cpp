@@ -94,7 +94,12 @@ std::vector<Analysis::Event> events_of(const WhyChain& chain, const Story& story
   std::vector<Analysis::Event> events;
   for (const WhyStep& step : chain.steps) {
     if (!step.event.empty() || events.empty()) {
-      events.push_back({step.time, step.event.empty() ? step.sentence : step.event, {}, step.fault});
+      events.push_back({step.time,
+                        step.event.empty() ? step.sentence : step.event,
+                        {},
+                        step.fault,
+                        step.mark,
+                        step.stopped});
       continue;
     }
     events.back().remarks = {step.sentence};
@@ -347,9 +352,22 @@ UserText PathText::sentence(const Stage& stage) const {
   return say(kSpends, message(span.row), length, is_plain_transit ? say(kInTransit) : place(span));
 }
 
+Analysis::Event PathText::event_at(RowId id, SimTime time, UserText text) const {
+  const Row& row = at(id);
+  const RowId sent = walker_.sending_of(id);
+  return {.time = time,
+          .text = std::move(text),
+          .fault = row.fault,
+          .mark = row.kind == Row::Kind::mark ? row.mark() : SentMessage::kNoMark,
+          .node = row.node,
+          .other = row.other,
+          .event = walker_.graph().event_of(id),
+          .message = sent == kNoRow ? kNoEvent : walker_.graph().event_of(sent)};
+}
+
 std::vector<Analysis::Event> PathText::events(const Path& path, const std::vector<FaultId>& steps) const {
   std::vector<Analysis::Event> all;
-  const auto add_row = [&](RowId row) { all.push_back({at(row).time, sentence(row), {}, at(row).fault}); };
+  const auto add_row = [&](RowId row) { all.push_back(event_at(row, at(row).time, sentence(row))); };
   // The event of the last wait gets the sentences about its holders.
   std::size_t waiting = 0;
   RowId awaited = kNoRow;
@@ -378,7 +396,9 @@ std::vector<Analysis::Event> PathText::events(const Path& path, const std::vecto
       all.insert(all.end(), reasons.rbegin(), reasons.rend());
       if (!reasons.empty()) begun = {reasons.front().fault, reasons.front().time};
     } else {
-      all.push_back({stage.span.from, sentence(stage), {}, at(row).fault});
+      all.push_back(event_at(row, stage.span.from, sentence(stage)));
+      if (stage.role == Stage::Role::lacks)
+        all.back() = {.time = stage.span.from, .text = sentence(stage), .node = stage.node};
       if (stage.count > 1 && stage.total > stage.span.length() * 3 / 2 && path.parts.size() < 2)
         all.back().remarks.push_back(say(kAltogether, stage.count, both(to_three_digits(stage.total))));
       if (stage.role != Stage::Role::span || at(row).item == kNoItem) continue;

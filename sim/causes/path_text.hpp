@@ -61,6 +61,7 @@ class PathText {
   UserText sentence(RowId row) const;
   UserText sentence(const Stage& stage) const;
   UserText deadline(RowId fired) const;
+  Analysis::Event event_at(RowId id, SimTime time, UserText text) const;
   UserText clause(const Cause& cause, const PathGroup& group, const Groups& groups) const;
   UserText users(RowId row, SimTime from, SimTime until) const;
   UserText with_step(const UserText& text, FaultId fault) const;

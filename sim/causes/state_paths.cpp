@@ -10,9 +10,28 @@
 namespace netsplit::causes {
 namespace {
 
+constexpr Text kSilenceIsKept{"{0}, because nothing has arrived from {1} since {2} began at {3}",
+                              "{0}, porque no llega nada de {1} desde que empezó {2}, a los {3}"};
+constexpr Text kNothingRepairs{
+    "{0}, and after the end of {1} at {2}, {3} and {4} send each other no message that could change that",
+    "{0}, y tras el fin de {1}, a los {2}, {3} y {4} no se envían ningún mensaje que pueda cambiarlo"};
 constexpr Text kNoNewAttempt{
     "From the end of {0} at {1} to {4}, {2} and {3} sent each other no message of this protocol.",
     "Entre el fin de {0}, a los {1}, y los {4}, {2} y {3} no se enviaron ningún mensaje de este protocolo."};
+
+/// The fault that stops the awaited messages at that time, or kNoFault.
+FaultId keeper_of(const Absence& silence, const Story& story, SimTime time) {
+  if (const Trouble* const trouble = story.trouble_of(silence.silent, time, time);
+      trouble != nullptr && trouble->end > time)
+    return trouble->by;
+  FaultId keeper = kNoFault;
+  story.messages().look_back(silence.from, silence.to, silence.port, [&](const SentMessage& message) {
+    if (message.sent > time || message.fate == SentMessage::Fate::under_way) return true;
+    if (message.fate != SentMessage::Fate::delivered) keeper = message.fault;
+    return false;
+  });
+  return keeper;
+}
 
 class StatePaths {
  public:
@@ -90,6 +109,10 @@ class StatePaths {
       if (story_.trouble_of(from, end + Duration{1}, until) != nullptr ||
           story_.messages().tally(from, to, absence.port, end, until).sent != 0)
         return;
+    chain_.verdict =
+        say(kNothingRepairs, chain_.steps.front().brief, fault_in_sentence(faults.front(), blueprint_),
+            time_text(end, blueprint_), name_in_sentence(absence.from, blueprint_),
+            name_in_sentence(absence.to, blueprint_));
     chain_.meanwhile = joined(chain_.meanwhile, " ",
                               say(kNoNewAttempt, fault_in_sentence(faults.front(), blueprint_),
                                   time_text(end, blueprint_), name_in_sentence(absence.from, blueprint_),
@@ -103,6 +126,32 @@ class StatePaths {
 };
 
 }  // namespace
+
+WhyChain why_kept(WhyChain chain, const Simulation& simulation, const Story& story, SimTime until) {
+  if (chain.mark == SentMessage::kNoMark || chain.is_only_meanwhile) return chain;
+  const ToldMark& mark = story.marks()[chain.mark];
+  if (!mark.reason.absence || mark.ended <= until) return chain;
+  const Absence& silence = *mark.reason.absence;
+  const FaultId keeper = keeper_of(silence, story, until);
+  const FaultId first = chain.steps.back().fault;
+  if (keeper == kNoFault || keeper == first ||
+      (first != kNoFault && story.span_of(first, mark.time).second >= until))
+    return chain;
+  const auto [begin, end] = story.span_of(keeper, until);
+  if (end < until || silence.since > begin) return chain;
+  const Blueprint& blueprint = simulation.blueprint();
+  const UserText says = says_of(mark, blueprint);
+  WhyChain kept{.what = chain.what, .mark = chain.mark, .faults_besides = chain.faults_besides};
+  kept.steps = {{.sentence = says, .brief = says, .time = mark.time, .event = says, .mark = chain.mark}};
+  const UserText begins = fault_begins(keeper, blueprint, story.occurrence_of(keeper, begin));
+  kept.steps.push_back(
+      {.sentence = begins, .brief = begins, .time = begin, .fault = keeper, .event = begins});
+  add_fault(kept.faults_besides, keeper);
+  kept.start = WhyChain::Start::keeper;
+  kept.verdict = say(kSilenceIsKept, says, name_in_sentence(silence.silent, blueprint),
+                     fault_in_sentence(keeper, blueprint), time_text(begin, blueprint));
+  return kept;
+}
 
 Groups paths_of_state(const Simulation& simulation, const Story& story, Walker& walker,
                       std::size_t expectation, WhyChain& chain) {

@@ -51,10 +51,11 @@ WhyStep event_step(const UserText& sentence, const UserText& brief, SimTime time
   return {.sentence = sentence, .brief = brief, .time = time, .fault = fault, .event = sentence};
 }
 
-/// Puts the reasons that were recorded with marks into words.
-class ChainText {
+/// Walks from a mark to the marks and faults of its reason, and puts each step into words. The other walker,
+/// causes::Walker, follows the rows of the cause graph.
+class MarkWalker {
  public:
-  ChainText(const Simulation& simulation, const Story& story)
+  MarkWalker(const Simulation& simulation, const Story& story)
       : blueprint_(simulation.blueprint()), story_(story) {}
 
   WhyChain walk(std::uint32_t mark) const {
@@ -117,14 +118,18 @@ class ChainText {
   /// Tells what stopped the node, as far as it had happened by then.
   WhyStep stopped(const Trouble& trouble, SimTime until = kForever) const {
     const UserText what = words_of(trouble, blueprint_), span = span_text(trouble.begin, trouble.end);
+    const auto of_node = [&](WhyStep step) {
+      step.stopped = trouble.node;
+      return step;
+    };
     if (trouble.by == kNoFault)
-      return event_step(say(kWhyStopped, what, span), what, trouble.begin, kNoFault);
+      return of_node(event_step(say(kWhyStopped, what, span), what, trouble.begin, kNoFault));
     UserText faults = fault_in_sentence(trouble.by, blueprint_);
     for (const FaultId other : story_.others_behind(trouble, until))
       faults = say(kOneAndOther, faults, fault_in_sentence(other, blueprint_));
     // A churn has begun long before it stops a node.
     const UserText brief = began(trouble.by, story_.span_of(trouble.by, trouble.begin).first);
-    return event_step(say(kWhyStoppedBy, what, faults, span), brief, trouble.begin, trouble.by);
+    return of_node(event_step(say(kWhyStoppedBy, what, faults, span), brief, trouble.begin, trouble.by));
   }
 
   WhyStep acted(FaultId fault, SimTime begin) const {
@@ -268,7 +273,8 @@ class ChainText {
                            .time = mark.time,
                            .fault = reason.fault,
                            .is_decision = has_rule,
-                           .event = event});
+                           .event = event,
+                           .mark = position});
     // A silence does not show the rule by which the node acted on it.
     if (const MarkInfo& info = declared(mark, blueprint_);
         reason.absence && !has_rule && !info.names_missing_messages &&
@@ -310,6 +316,10 @@ class ChainText {
         account.fault == kNoFault ? absence.noticed : story_.span_of(account.fault, absence.noticed).first;
     if (is_new)
       chain.steps.push_back(event_step(account.what, account.brief, absence.noticed, account.fault));
+    if (is_new && account.trouble != nullptr) {
+      chain.steps.back().stopped = account.trouble->node;
+      chain.steps.back().fault = account.trouble->by;
+    }
     if (account.trouble != nullptr) return chain.steps.push_back(stopped(*account.trouble, absence.noticed));
     if (!account.fates.empty()) {
       chain.steps.push_back({account.fates, account.brief, begin, account.fault});
@@ -370,16 +380,16 @@ UserText span_text(SimTime begin, SimTime end) {
 }
 
 WhyChain why_mark(const Simulation& simulation, const Story& story, std::uint32_t mark) {
-  return mark < story.marks().size() ? ChainText(simulation, story).walk(mark) : WhyChain{};
+  return mark < story.marks().size() ? MarkWalker(simulation, story).walk(mark) : WhyChain{};
 }
 
 WhyChain why_turn(const Simulation& simulation, const Story& story, const Turn& turn, const ClaimedOf& of) {
-  return turn.event == kNoEvent ? WhyChain{} : ChainText(simulation, story).walk(turn, of);
+  return turn.event == kNoEvent ? WhyChain{} : MarkWalker(simulation, story).walk(turn, of);
 }
 
 WhyChain why_fault(const Simulation& simulation, const Story& story, FaultId fault) {
   const WhyStep step =
-      ChainText(simulation, story).acted(fault, simulation.receipts()[fault.index()].first_begin);
+      MarkWalker(simulation, story).acted(fault, simulation.receipts()[fault.index()].first_begin);
   return {step.sentence, {step}, {}};
 }
 
@@ -391,7 +401,7 @@ WhyChain why_trouble(const Simulation& simulation, const Story& story, const Tro
     held.by = later.back();
     held.begin = story.span_of(held.by, *at).first;
   }
-  const WhyStep step = ChainText(simulation, story).stopped(held, at.value_or(kForever));
+  const WhyStep step = MarkWalker(simulation, story).stopped(held, at.value_or(kForever));
   return {step.sentence, {step}, {}};
 }
 

@@ -30,6 +30,10 @@ struct WhyStep {
   UserText brief_cause{};
   /// The sentence for a list that has `time` in a column. Empty if the step only adds to the one before it.
   UserText event{};
+  /// The position of its mark in the story, if it has one.
+  std::uint32_t mark = SentMessage::kNoMark;
+  /// The node that was down, paused or absent, if the step says only that.
+  NodeId stopped = kNobody;
 };
 
 struct WhyChain {
@@ -53,6 +57,15 @@ struct WhyChain {
   bool is_unmarked = false;
   /// Further paths to the same result. Their events are listed together with the steps.
   std::vector<WhyChain> branches{};
+  enum class Start : std::uint8_t {
+    event,            ///< the event that brought the state about
+    refusal,          ///< a decision or an absence that withholds the wanted state
+    partial_refusal,  ///< the same, but another node could still have taken the state
+    keeper,           ///< the fault that keeps a state which another fault began
+  };
+  Start start = Start::event;
+  /// The whole reason in one clause. Empty if the steps give it.
+  UserText verdict{};
 };
 
 /// Whether the fault is one of `to_blame`. If that is null, any fault may be a cause.

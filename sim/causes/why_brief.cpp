@@ -9,6 +9,7 @@ namespace netsplit {
 std::vector<UserText> main_links(const WhyChain& chain) {
   const std::size_t n = chain.steps.size();
   if (n == 0) return {};
+  if (!chain.verdict.empty()) return {chain.verdict};
   const bool last_is_double = !chain.steps.back().brief_cause.empty();
   // Whatever else is left out, who decided is not.
   std::size_t middle = 1;
