@@ -31,7 +31,6 @@ constexpr Text kRowTitleOfNone{"Expectations", "Expectativas"};
 constexpr Text kRowOk{"ok", "bien"}, kRowFailed{"FAILED", "FALLA"};
 constexpr Text kRowHeldUnmeant{"holds, but was meant to fail: “{}”", "se cumple, y no debía cumplirse: «{}»"};
 constexpr Text kRowWhy{"Reason: {}", "Motivo: {}"};
-constexpr Text kRowMeanwhile{"Meanwhile: {}", "Entretanto: {}"};
 constexpr Text kRowHint{"Hint: {}", "Pista: {}"};
 
 class ExpectationTable {
@@ -135,7 +134,6 @@ class ExpectationTable {
       page_.line(std::string(column, ' ') + told, Ink::dim);
     if (e.is_explained) line(in(e.meant_to_fail));
     else if (!e.why.empty()) line(in(kRowWhy, in(e.why)));
-    else if (!e.meanwhile.empty()) line(in(kRowMeanwhile, in(e.meanwhile)));
     if (!e.further_causes.empty()) line(in(e.further_causes));
     for (const UserText& note : e.notes) line(in(sentence::note, note), Ink::yellow);
     if (!j.as_stated && !e.hint.empty()) line(in(kRowHint, in(e.hint)));

@@ -159,6 +159,8 @@ struct RunReport {
     Reason reason{};
     /// From its first mark to its last.
     Duration lasts{0};
+    /// Only supporting groups take part.
+    bool is_supporting = false;
     bool is_fault() const { return kind != Kind::mark; }
     WhySubject subject() const { return is_fault() ? WhySubject(fault) : MarkLine{marks}; }
   };
@@ -231,6 +233,8 @@ struct RunReport {
     bool lacks_rows = false;
     /// The role of the metric, if the condition reads exactly one.
     MetricRole role = MetricRole::none;
+    /// It is an invariant of a protocol that only supporting groups run.
+    bool is_supporting = false;
     WhySubject subject() const { return ExpectationIndex{number - 1}; }
   };
   std::vector<Expected> expected;

@@ -13,6 +13,7 @@
 #include "sim/report/report.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/setup/field_text.hpp"
+#include "sim/run/setup/supporting.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
@@ -227,6 +228,13 @@ bool has_amount(const Judgement& judgement, ExpectationSpec::Mode mode) {
   return false;
 }
 
+bool is_supporting_invariant(const ExpectationSpec& spec, const Blueprint& blueprint) {
+  return spec.is_invariant && std::ranges::any_of(blueprint.protocols, [&](const auto& protocol) {
+           return std::ranges::count(protocol->invariants, spec.name, &Invariant::name) != 0 &&
+                  only_supports(*protocol, blueprint.scenario);
+         });
+}
+
 /// Whether the scenario's author says why the expectation fails. A variant may only list its name.
 bool has_own_reason(const Scenario& scenario, std::size_t expectation) {
   const ExpectationSpec& spec = scenario.expectations[expectation];
@@ -250,6 +258,7 @@ std::vector<RunReport::Expected> stated_expectations(const Blueprint& blueprint)
     row.window = window_text(spec, blueprint);
     row.hint = spec.hint;
     row.meant_to_fail = spec.fails;
+    row.is_supporting = is_supporting_invariant(spec, blueprint);
     rows.push_back(std::move(row));
   }
   return rows;

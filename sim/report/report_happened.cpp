@@ -13,6 +13,7 @@
 #include "sim/report/event_line.hpp"
 #include "sim/report/report.hpp"
 #include "sim/run/setup/field_text.hpp"
+#include "sim/run/setup/supporting.hpp"
 #include "sim/run/setup/trace_names.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
@@ -289,6 +290,9 @@ class Grouping {
       return !mark.because.empty() || deciding_.contains(mark.event);
     });
     for (const NodeId node : nodes) h.nodes.push_back(blueprint_.node_name(node));
+    h.is_supporting = std::ranges::all_of(nodes, [&](NodeId node) {
+      return is_supporting(blueprint_.scenario.groups[blueprint_.group_of[node.index()].index()]);
+    });
     word_line(story_, blueprint_, as_it_comes_, h);
     happened_.push_back({marks.front(), happened_.size(), std::move(h)});
   }

@@ -28,8 +28,21 @@ namespace netsplit {
 namespace {
 
 constexpr std::size_t kMostHappenings = 12;
+/// A supporting store has elected its first leader by then.
+constexpr Duration kStartOfSupport = std::chrono::seconds{10};
 /// A line whose events are this far apart also gives the time of the last one.
 constexpr Duration kLeastToldSpan = std::chrono::milliseconds{100};
+
+/// Leaves out the start of supporting groups, and their invariants that hold.
+RunReport without_support(RunReport report) {
+  const auto first_step = std::ranges::find_if(report.happened, &RunReport::Happening::is_fault);
+  const SimTime begin = first_step == report.happened.end() ? kForever : first_step->time;
+  // Without a step, a later event of the store may be the cause of a failure.
+  const SimTime until = std::min(begin, kStart + kStartOfSupport);
+  std::erase_if(report.happened, [&](const auto& h) { return h.is_supporting && h.time < until; });
+  std::erase_if(report.expected, [](const auto& e) { return e.is_supporting && e.judgement.is_confirmed(); });
+  return report;
+}
 
 class Page {
  public:
@@ -403,7 +416,8 @@ std::string claim_text(const RunReport::Expected& expected, Language language) {
 }
 
 std::string to_text(const RunReport& report, const TextOptions& options) {
-  return Page(report, options).write();
+  if (options.verbose || options.quiet) return Page(report, options).write();
+  return Page(without_support(report), options).write();
 }
 
 }  // namespace netsplit
