@@ -20,10 +20,12 @@ namespace {
 /// A line as a row of the table of events or of differences. Empty for other lines.
 QString row_markup(const ExplanationLine& line, const Desk& desk) {
   const QString text = markup_of(line.text, desk);
+  const QString number =
+      line.number == 0 ? QString() : QStringLiteral("<b>%1</b>&nbsp;&nbsp;").arg(line.number);
   if (!line.when.empty() || line.kind == ExplanationLine::Kind::remark)
     return QStringLiteral(
                "<tr><td align=\"right\" style=\"white-space:nowrap; color:%1\">%2&nbsp;</td><td>%3</td></tr>")
-        .arg(desk.theme().dim_text().name(), markup_of(line.when, desk), text);
+        .arg(desk.theme().dim_text().name(), number + markup_of(line.when, desk), text);
   if (line.cells.empty()) return {};
   return QStringLiteral("<tr><td>%1</td><td align=\"right\">%2</td><td align=\"right\">%3</td></tr>")
       .arg(text, markup_of(line.cells[0], desk), markup_of(line.cells[1], desk));
@@ -46,7 +48,8 @@ QString markup_of(const Explanation& explanation, const Desk& desk) {
     rows += row;
     if (!row.isEmpty()) continue;
     end_table();
-    const bool is_bold = line.kind == Kind::heading || line.kind == Kind::finding || line.kind == Kind::title;
+    const bool is_bold = line.kind == Kind::heading || line.kind == Kind::finding ||
+                         line.kind == Kind::title || line.kind == Kind::details;
     html += (is_bold ? bold : plain).arg(markup_of(line.text, desk));
   }
   end_table();

@@ -166,8 +166,21 @@ void DurationStudy::close_gaps(causes::Analysis& analysis) const {
   analysis.summary = analysis.rest = {};
 }
 
-void DurationStudy::add_to(Explanation& answer, bool has_failed) const {
-  if (!missing_event_.empty()) answer.lines.push_back({ExplanationLine::Kind::finding, missing_event_, true});
+std::optional<causes::DividedTime> DurationStudy::divided_time() const {
+  std::optional<causes::DividedTime> time = time_;
+  if (!time) return time;
+  const auto longest = std::ranges::max_element(time_->parts, {}, &causes::DurationPart::time);
+  for (std::size_t part = 0; part < time->parts.size(); ++part) time->parts[part].says = text_of(part);
+  // A time that is mostly unexplained is no answer, unless a setting moves it.
+  const auto moves_it = [&](const Suspect& suspect) {
+    return suspect.is_confirmed && &time_->parts[suspect.part] == &*longest;
+  };
+  return longest->says.empty() && std::ranges::none_of(suspects_, moves_it) ? std::nullopt : time;
+}
+
+void DurationStudy::add_to(Explanation& answer) const {
+  if (!missing_event_.empty())
+    answer.lines.push_back({.text = missing_event_, .begins_paragraph = true, .is_minor = true});
   if (!time_) return;
   causes::Analysis::Group group{.end = "duration", .took = time_->until - time_->from};
   group.says = say(time_->property.empty()                   ? kCameTrueAfter
@@ -187,18 +200,17 @@ void DurationStudy::add_to(Explanation& answer, bool has_failed) const {
   for (const causes::Analysis::Part& part : group.parts)
     lines.push_back(
         {.kind = ExplanationLine::Kind::part, .text = part.where, .when = both(to_three_digits(part.time))});
-  auto first = std::ranges::find_if(answer.lines, &ExplanationLine::begins_paragraph);
-  // The parts are the answer now. The list of events has what its first sentence said.
-  if (has_failed && !answer.analysis.chain.steps.empty() && !answer.chain.is_only_meanwhile) {
-    first = answer.lines.erase(first);
-    first->begins_paragraph = true;
-  }
-  answer.lines.insert(first, lines.begin(), lines.end());
+  for (ExplanationLine& line : lines) line.is_minor = true;
+  answer.lines.insert(std::ranges::find_if(answer.lines, &ExplanationLine::begins_paragraph), lines.begin(),
+                      lines.end());
   answer.analysis.groups.push_back(std::move(group));
 }
 
 causes::Analysis analysis_of_lateness(causes::Analysis at_deadline, const WatchedRun& patient,
                                       std::size_t expectation, const causes::Confirmed& confirmed) {
+  if (at_deadline.chain.start == WhyChain::Start::refusal) return at_deadline;
+  // Another node has got the state in the end.
+  if (at_deadline.chain.start == WhyChain::Start::partial_refusal) at_deadline = {};
   // A path that ends before the expectation's time only shows how the state began.
   const SimTime opened = patient.simulation().judge().judgements()[expectation].opened.value_or(kStart);
   const bool only_begins = !at_deadline.groups.empty() && !at_deadline.bottleneck &&

@@ -28,8 +28,10 @@ class DurationStudy {
   std::vector<LayerId> layers() const;
   /// If the parts explain the whole time, removes the paths that explain nothing, and their gaps.
   void close_gaps(causes::Analysis& analysis) const;
-  /// Puts the parts before the answer's first paragraph. Adds nothing if there is no time to divide.
-  void add_to(Explanation& answer, bool has_failed) const;
+  /// The parts with their settings. Nothing if there is no time to divide, or most of it is unexplained.
+  std::optional<causes::DividedTime> divided_time() const;
+  /// Adds the table of all parts to the details, and the event that only the run without a step has.
+  void add_to(Explanation& answer) const;
 
  private:
   /// A setting belongs to a part if a quarter of its value shortens the part by a third, and half of it does

@@ -16,6 +16,7 @@
 #include "sim/explain/rerun_text.hpp"
 #include "sim/explain/reruns.hpp"
 #include "sim/explain/run_difference.hpp"
+#include "sim/explain/short_answer.hpp"
 #include "sim/explain/watched_run.hpp"
 #include "sim/report/expectation_notes.hpp"
 #include "sim/run/setup/without_step.hpp"
@@ -27,8 +28,6 @@ namespace {
 
 constexpr Text kCutShort{"The run was stopped at {}, so this answer is incomplete.",
                          "La ejecución se detuvo a los {}, así que esta respuesta está incompleta."};
-constexpr Text kNoRemedy{"netsplit found no remedy among the settings that it tried.",
-                         "netsplit no encontró ningún remedio entre los ajustes que probó."};
 constexpr Text kNoSuchSubject{"this run has no subject {}", "en esta ejecución no existe {}"};
 constexpr Text kSubjectOfOtherRun{
     "give the same scenario, --seed, --variant and --set as for the report",
@@ -141,21 +140,24 @@ class Explainer::Runs {
     const auto blamed = key.first.empty() ? std::nullopt : others.to_blame(e);
     const auto late_by =
         missed_deadline(simulation(), e) ? lateness(simulation(), patient_->simulation(), e) : std::nullopt;
+    Explanation answer = expectation_details(simulation(), story(), e, analysis);
+    answer.causes = needed_steps(simulation(), e, others);
     std::vector<UserText> findings = without_each_fault(simulation(), e, others);
+    // A reaction is also missing without the fault that calls for it, which proves nothing.
+    if (answer.causes.empty() && analysis.chain.start != WhyChain::Start::event) findings.clear();
+    // The first one names the causes. The changes of the number then add little.
+    for (; !answer.causes.empty() && findings.size() > 1; findings.erase(findings.begin() + 1))
+      answer.lines.push_back({.text = findings[1], .begins_paragraph = true, .is_minor = true});
     if (late_by)
-      findings.insert(findings.begin(),
-                      say(kOverdueSentence, overdue_text(simulation(), patient_->simulation(), e)));
+      findings.push_back(say(kOverdueSentence, overdue_text(simulation(), patient_->simulation(), e)));
     if (UserText spare = spare_cause(analysis.chain, simulation(), e, others); !spare.empty())
-      findings.push_back(std::move(spare));
-
-    Explanation answer = describe_expectation(simulation(), story(), e, analysis, findings);
+      answer.lines.push_back({.text = std::move(spare), .begins_paragraph = true, .is_minor = true});
     const RemedySearch& search = remedies_.at(e);
-    durations_.at(e).add_to(answer, simulation().judge().judgements()[e].verdict == Verdict::failed);
+    durations_.at(e).add_to(answer);
+    put_answer_first(answer, {std::move(findings), durations_.at(e).divided_time()}, simulation(), story());
     if (search.is_over() && durations_.at(e).is_over()) answer.remedies = search.remedies();
     else answer.progress = (1 + search.share()) / 2;
-    add_remedy_lines(answer);
-    if (!answer.progress && answer.remedies.empty() && search.has_tried())
-      answer.lines.push_back({.text = say(kNoRemedy), .begins_paragraph = true});
+    if (!answer.progress && search.has_tried()) add_remedy_lines(answer);
     answer.blamed = blamed;
     answer.late_by = late_by;
     for (const OtherRuns::One& one : others.runs())
@@ -403,6 +405,7 @@ Explanation Explainer::explain(const WhySubject& subject) const {
   if (answer.is_cut_short)
     answer.lines.push_back({.text = say(kCutShort, time_text(simulation().now(), simulation().blueprint())),
                             .begins_paragraph = true});
+  put_details_last(answer);
   return answer;
 }
 

@@ -1,5 +1,7 @@
 #include "sim/explain/explanation.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <span>
@@ -18,8 +20,8 @@ ExplanationLines first_block(ExplanationLines lines) {
   const LineKind kind = lines.front().kind;
   const auto continues = [&](const ExplanationLine& line) {
     if (kind == LineKind::event) return line.kind == kind || line.kind == LineKind::remark;
-    return line.kind == kind &&
-           (kind == LineKind::operation || kind == LineKind::difference || kind == LineKind::part);
+    return line.kind == kind && (kind == LineKind::operation || kind == LineKind::difference ||
+                                 kind == LineKind::part || kind == LineKind::step);
   };
   return lines.first(
       static_cast<std::size_t>(std::find_if_not(lines.begin() + 1, lines.end(), continues) - lines.begin()));
@@ -29,8 +31,12 @@ void write_events(TextPage& page, ExplanationLines events, Language language) {
   std::size_t width = 0;
   for (const ExplanationLine& line : events)
     width = std::max(width, 2 + display_width(line.when.in(language)));
-  for (const ExplanationLine& line : events)
-    page.wrapped(pad_left(line.when.in(language), width) + "  " + line.text.in(language), width + 2);
+  for (const ExplanationLine& line : events) {
+    const std::string number = line.number == 0 ? "" : fmt::format("  {}", line.number);
+    page.wrapped(
+        fmt::format("{}{}  {}", number, pad_left(line.when.in(language), width), line.text.in(language)),
+        number.size() + width + 2);
+  }
 }
 
 void write_differences(TextPage& page, ExplanationLines rows, Language language) {
@@ -55,9 +61,11 @@ void write_block(TextPage& page, ExplanationLines block, const Explanation& expl
     case LineKind::finding: return page.wrapped(text, 0, Ink::bold);
     case LineKind::text: return page.wrapped(text, 0);
     case LineKind::status: return page.line(text);
+    case LineKind::details:
     case LineKind::title: return page.title(text, "");
     case LineKind::event:
     case LineKind::part:
+    case LineKind::step:
     case LineKind::remark: return write_events(page, block, language);
     case LineKind::occurrence:
       return page.wrapped("    " + (first.time ? first.when.in(language) + "  " : "") + text, 8);
@@ -73,8 +81,23 @@ Json in_two_languages(const UserText& text) { return {{"en", text.en}, {"es", te
 Json line_json(const ExplanationLine& line) {
   Json json{{"kind", std::string(name_of(line.kind))}, {"text", in_two_languages(line.text)}};
   if (line.time) json["t"] = ns(*line.time);
+  if (line.is_minor) json["minor"] = true;
   if (line.kind == LineKind::part) json["size"] = in_two_languages(line.when);
   for (const UserText& cell : line.cells) json["cells"].push(in_two_languages(cell));
+  return json;
+}
+
+Json answer_json(const Explanation& explanation) {
+  Json json{{"sentence", explanation.sentence.empty() ? Json() : in_two_languages(explanation.sentence)},
+            {"steps", Json::array()}};
+  for (const AnswerStep& step : explanation.steps) {
+    Json messages = Json::array();
+    for (const EventId message : step.messages) messages.push(message.value);
+    json["steps"].push({{"t", ns(step.time)},
+                        {"text", in_two_languages(step.says)},
+                        {"nodes", step.nodes},
+                        {"messages", messages}});
+  }
   return json;
 }
 
@@ -127,8 +150,9 @@ void add_analysis(Json& json, const causes::Analysis& analysis) {
 }  // namespace
 
 std::string_view name_of(ExplanationLine::Kind kind) {
-  constexpr std::array kWords{"heading", "detail", "operation",  "finding", "text",       "status", "title",
-                              "event",   "remark", "occurrence", "omitted", "difference", "part"};
+  constexpr std::array kWords{"heading", "detail",     "operation", "finding", "text",
+                              "status",  "title",      "event",     "remark",  "occurrence",
+                              "omitted", "difference", "part",      "step",    "details"};
   return kWords.at(static_cast<std::size_t>(kind));
 }
 
@@ -162,7 +186,10 @@ std::string to_json(const Explanation& explanation) {
                          {"on", remedy.on},
                          {"value", remedy.value},
                          {"outcome", remedy.holds ? "held" : "failed"},
-                         {"measured", remedy.measured ? Json(*remedy.measured) : Json()}});
+                         {"measured", remedy.measured ? Json(*remedy.measured) : Json()},
+                         {"set", remedy.sets},
+                         {"price", remedy.price.empty() ? Json() : in_two_languages(remedy.price)}});
+  json["answer"] = answer_json(explanation);
   add_analysis(json, explanation.analysis);
   return to_report_json(json);
 }

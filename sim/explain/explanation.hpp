@@ -30,6 +30,8 @@ struct ExplanationLine {
     omitted,     ///< counts the events that are not listed
     difference,  ///< a row of a table with two cells. The first row has the titles of the columns
     part,        ///< a part of a latency. `when` has its length and share
+    step,        ///< one of Explanation::steps
+    details,     ///< the title before the minor lines
   };
   Kind kind = Kind::text;
   UserText text;
@@ -39,8 +41,24 @@ struct ExplanationLine {
   UserText when{};
   /// For a difference: the values with and without the fault.
   std::vector<UserText> cells{};
-  /// The terminal prints it only with --details.
+  /// The terminal prints it only with --details. Minor lines come last.
   bool is_minor = false;
+  /// For a step: its number, from 1.
+  std::size_t number = 0;
+};
+
+/// One of at most five events that lead from the cause to the subject.
+struct AnswerStep {
+  SimTime time{};
+  UserText says{};
+  /// The names of the nodes that take part, the one that acts first.
+  std::vector<std::string> nodes{};
+  /// The messages that led to the event, or that were missed. These are their numbers in the trace.
+  std::vector<EventId> messages{};
+  /// The event and its node, or the step of the timeline that begins. Each may be none.
+  EventId event = kNoEvent;
+  NodeId node = kNobody;
+  FaultId fault = kNoFault;
 };
 
 /// The word for a kind in JSON.
@@ -70,6 +88,12 @@ struct Remedy {
   /// The first number that the expectation read, in its base unit.
   std::optional<std::int64_t> measured{};
   UserText says{};
+  /// The values of --set that make the change.
+  std::vector<std::string> sets{};
+  /// A sentence about what gets worse. May be empty.
+  UserText price{};
+  /// It holds, but data is lost or a guarantee is violated.
+  bool does_harm = false;
 };
 
 struct Explanation {
@@ -95,6 +119,11 @@ struct Explanation {
   /// For an expectation: the paths that led to its verdict, and the settings that were tried.
   causes::Analysis analysis{};
   std::vector<Remedy> remedies{};
+  /// The short answer, which `lines` begin with. Both are empty if no cause is known.
+  UserText sentence{};
+  std::vector<AnswerStep> steps{};
+  /// The steps of the timeline without which the subject does not happen.
+  std::vector<FaultId> causes{};
 };
 
 /// The text that `why` prints.

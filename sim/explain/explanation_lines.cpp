@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/base/say.hpp"
@@ -17,6 +18,7 @@
 #include "sim/causes/why.hpp"
 #include "sim/explain/mark_index.hpp"
 #include "sim/explain/program_history.hpp"
+#include "sim/explain/short_answer.hpp"
 #include "sim/report/report_text.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/setup/field_text.hpp"
@@ -30,7 +32,6 @@ namespace {
 
 constexpr Text kExpectVerdictIntended{"fails on purpose", "no se cumple, como prevé el escenario"};
 constexpr Text kScenarioNote{"The scenario's note: {}", "Nota del escenario: {}"};
-constexpr Text kFirstSentence{"Reason: {}.", "Motivo: {}."};
 constexpr Text kScenarioHint{"Hint: {}", "Pista: {}"};
 constexpr Text kCameTrue{"It came true at {}.", "Se cumplió a los {}."};
 constexpr Text kWasTrue{"It was already true at {}, when its time began.",
@@ -106,6 +107,15 @@ void add_chain(Explanation& answer, const WhyChain& chain, const Story& story, c
     if (mark == other.mark) make_minor(answer, first);
   }
   if (!chain.besides.empty()) answer.lines.push_back({PartKind::text, chain.besides, true});
+}
+
+/// The steps of the short answer replace the chain.
+void add_minor_chain(Explanation& answer, const WhyChain& chain, const Story& story,
+                     const Blueprint& blueprint) {
+  const std::size_t first = answer.lines.size();
+  add_chain(answer, chain, story, blueprint);
+  begin_paragraph(answer, first);
+  make_minor(answer, first);
 }
 
 /// For each fault, adds its last end up to `until` after which connections backed off, unless the chain shows
@@ -244,8 +254,10 @@ void add_program_history(Explanation& answer, const std::vector<TimedLine>& hist
   constexpr Text kHowToLink{
       "netsplit cannot look inside your handlers. Mark each decision. If one follows from a timeout, call `missing` first.",
       "netsplit no ve el interior de sus manejadores. Marque cada decisión. Si se debe a un plazo vencido, llame antes a `missing`."};
+  const std::size_t first = answer.lines.size();
   if (!history.empty()) answer.lines.push_back({PartKind::text, say(kHistory), true});
   add_events(answer, history, blueprint);
+  if (answer.analysis.gaps.empty()) make_minor(answer, first);
   if (!answer.analysis.gaps.empty()) answer.lines.push_back({PartKind::text, say(kHowToLink), true});
 }
 
@@ -285,6 +297,13 @@ UserText direct_effect(const UserText& title, const Receipt& receipt, const Blue
 
 Explanation describe_expectation(const Simulation& simulation, const Story& story, std::size_t index,
                                  causes::Analysis analysis, const std::vector<UserText>& findings) {
+  Explanation answer = expectation_details(simulation, story, index, std::move(analysis));
+  put_answer_first(answer, {.findings = findings}, simulation, story);
+  return answer;
+}
+
+Explanation expectation_details(const Simulation& simulation, const Story& story, std::size_t index,
+                                causes::Analysis analysis) {
   RunReport::Expected row = judged_expectations(simulation).at(index);
   if (row.judgement.verdict != Verdict::held)
     if (UserText note = early_failure_note(simulation, index); !note.empty())
@@ -300,25 +319,25 @@ Explanation describe_expectation(const Simulation& simulation, const Story& stor
   for (const ClientOperation& one : row.operations)
     lines.push_back({PartKind::operation, joined(one.says, ": ", one.span)});
   answer.chain = analysis.as_chain();
-  const std::size_t first_finding = lines.size();
-  if (judgement.verdict == Verdict::failed && !answer.chain.steps.empty() && !answer.chain.is_only_meanwhile)
-    lines.push_back({PartKind::finding, say(kFirstSentence, brief_of(answer.chain))});
-  for (const UserText& finding : findings) lines.push_back({PartKind::finding, finding});
-  begin_paragraph(answer, first_finding);
   answer.analysis = std::move(analysis);
   if (const WhyChain& chain = answer.analysis.chain; !chain.steps.empty()) {
-    const std::size_t first = lines.size();
-    add_chain(answer, chain, story, simulation.blueprint());
-    begin_paragraph(answer, first);
+    add_minor_chain(answer, chain, story, simulation.blueprint());
   } else if (judgement.verdict == Verdict::held && spec.mode == ExpectationSpec::Mode::eventually) {
     lines.push_back({PartKind::detail, say(*judgement.decided == *judgement.opened ? kWasTrue : kCameTrue,
                                            time_text(*judgement.decided, simulation.blueprint()))});
   }
+  const std::size_t first_group = lines.size();
   add_groups(answer, simulation.blueprint());
+  if (!answer.chain.steps.empty()) make_minor(answer, first_group);
+  // A verdict is the mechanism. The steps name each fault that it needs, and a back-off would mislead.
+  const bool is_answered = !answer.chain.verdict.empty();
+  const std::size_t first_wait = lines.size();
   if (judgement.decided)
     add_waits_after_faults(answer, answer.analysis.faults, *judgement.decided, story, simulation.blueprint());
+  if (is_answered) make_minor(answer, first_wait);
   for (const auto& gap : answer.analysis.gaps)
-    lines.push_back({PartKind::text, gap.says, &gap == answer.analysis.gaps.data()});
+    lines.push_back(
+        {.text = gap.says, .begins_paragraph = true, .is_minor = is_answered && gap.kind == "step"});
   if (const auto history = program_history(simulation, story, index, answer.analysis))
     add_program_history(answer, *history, simulation.blueprint());
   if (judgement.verdict != Verdict::held && answer.chain.steps.empty() && !row.hint.empty() &&
@@ -333,6 +352,7 @@ void add_details(Explanation& answer, const Simulation& simulation, const Story&
   if (const Judgement& judgement = simulation.judge().judgements()[index->value];
       judgement.verdict == Verdict::failed && judgement.witness)
     add_other_events(answer, judgement, story, simulation.blueprint());
+  put_details_last(answer);
 }
 
 Explanation describe_chain(const WhyChain& chain, const Story& story, const Blueprint& blueprint) {
@@ -347,9 +367,9 @@ void add_mark_events(Explanation& answer, const MarkLine& line, const Simulation
   const Blueprint& blueprint = simulation.blueprint();
   answer.chain = why_mark(simulation, story, line.marks.front());
   answer.what = answer.chain.what;
-  const std::size_t first = answer.lines.size();
-  add_chain(answer, answer.chain, story, blueprint);
-  begin_paragraph(answer, first);
+  std::vector<UserText> findings;
+  for (const ExplanationLine& finding : std::exchange(answer.lines, {})) findings.push_back(finding.text);
+  add_minor_chain(answer, answer.chain, story, blueprint);
   const ToldMark& mark = story.marks()[line.marks.front()];
   add_waits_after_faults(answer, mark.faults, mark.time, story, blueprint);
   // A user cannot ask for one of two times that look the same.
@@ -361,6 +381,7 @@ void add_mark_events(Explanation& answer, const MarkLine& line, const Simulation
     last = time;
   }
   if (count != 0) answer.lines.push_back({PartKind::text, say(kAgainAt, times), true});
+  put_answer_first(answer, {.findings = findings}, simulation, story);
 }
 
 Explanation describe_fault(const Simulation& simulation, const Story& story, FaultId fault) {

@@ -9,14 +9,19 @@
 
 namespace netsplit {
 
-/// An expectation's verdict, then the `findings` of repeated runs, then its causes.
+/// An expectation's verdict, the short answer with the `findings` of repeated runs, and the details.
 Explanation describe_expectation(const Simulation& simulation, const Story& story, std::size_t index,
                                  causes::Analysis analysis, const std::vector<UserText>& findings = {});
+
+/// The same without the short answer. Call put_answer_first() next.
+Explanation expectation_details(const Simulation& simulation, const Story& story, std::size_t index,
+                                causes::Analysis analysis);
 
 /// The events of a chain, from the cause to the effect.
 Explanation describe_chain(const WhyChain& chain, const Story& story, const Blueprint& blueprint);
 
-/// Adds the events that led to the line's first mark, and the other times of the same sentence.
+/// Adds the short answer for the line's first mark, its events, and the other times of the same sentence.
+/// The lines that the answer has so far become its findings.
 void add_mark_events(Explanation& answer, const MarkLine& line, const Simulation& simulation,
                      const Story& story);
 

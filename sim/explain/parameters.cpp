@@ -1,6 +1,9 @@
 #include "sim/explain/parameters.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <limits>
 #include <set>
 
 #include "sim/report/warnings/model_check.hpp"
@@ -28,8 +31,11 @@ void LayerParameter::widen(const Blueprint& blueprint) {
     if (blueprint.wiring->layers[i].name != entry_->name ||
         blueprint.protocols[i]->name != entry_->protocol->name)
       continue;
-    const auto other = LayerParameter(blueprint, layer, name_).number();
-    if (!number_ || (other && other->number == number_->number)) layers_.push_back(layer);
+    const LayerParameter other(blueprint, layer, name_);
+    const bool is_same = number_ ? other.number() && other.number()->number == number_->number
+                                 : std::ranges::equal(other.alternatives(), alternatives(), {},
+                                                      &ParameterChange::value, &ParameterChange::value);
+    if (is_same) layers_.push_back(layer);
   }
 }
 
@@ -86,10 +92,56 @@ std::shared_ptr<const Blueprint> with_change(const Blueprint& blueprint, const P
                                              std::uint64_t seed, Duration longer_by) {
   Scenario scenario = blueprint.scenario;
   scenario.length += longer_by;
-  for (const LayerId id : change.layers) {
-    const LayerWiring& layer = blueprint.wiring->layers[id.index()];
-    scenario.groups[layer.group.index()].stack[layer.height].parameters.push_back(change.entry);
-  }
+  return with_changes(std::move(scenario), {change}, blueprint, seed);
+}
+
+std::vector<ParameterChange> permitted_changes(const Blueprint& blueprint, const ParameterChange& change) {
+  const auto objections = [](const Blueprint& model) {
+    return check_model(model, ModelCheckScope::with_advice).sorted().size();
+  };
+  const auto alone = with_change(blueprint, change, blueprint.seed);
+  if (alone == nullptr) return {};
+  const std::size_t now = objections(*alone), known = now == 0 ? 0 : objections(blueprint);
+  if (now <= known) return {change};
+  const std::vector<LayerParameter> others = parameters_of(blueprint, change.layers.front());
+  for (const std::int64_t factor : {2, 4, 8})
+    for (const LayerParameter& other : others) {
+      const std::int64_t number = other.number() ? other.number()->number : 0;
+      if (number == 0 || other.setting() == change.setting ||
+          number > std::numeric_limits<std::int64_t>::max() / factor)
+        continue;
+      for (const auto& second :
+           {other.with_number(number * factor), other.with_number((number + factor - 1) / factor)}) {
+        // Two fields of one choice would overwrite each other.
+        if (!second || second->entry.first == change.entry.first) continue;
+        const auto pair = with_changes(blueprint.scenario, {change, *second}, blueprint, blueprint.seed);
+        if (pair != nullptr && objections(*pair) <= known) return {change, *second};
+      }
+    }
+  return {};
+}
+
+std::vector<std::string> sets_of(const ParameterChange& change, const Blueprint& blueprint) {
+  const std::vector<LayerWiring>& all = blueprint.wiring->layers;
+  const std::string set = change.setting + "=" + change.value;
+  if (std::ranges::count(all, all[change.layers.front().index()].name, &LayerWiring::name) ==
+      std::ssize(change.layers))
+    return {set};
+  std::vector<std::string> sets;
+  sets.reserve(change.layers.size());
+  for (const LayerId layer : change.layers)
+    sets.push_back(
+        fmt::format("{}/{}", blueprint.scenario.groups[all[layer.index()].group.index()].name, set));
+  return sets;
+}
+
+std::shared_ptr<const Blueprint> with_changes(Scenario scenario, const std::vector<ParameterChange>& changes,
+                                              const Blueprint& blueprint, std::uint64_t seed) {
+  for (const ParameterChange& change : changes)
+    for (const LayerId id : change.layers) {
+      const LayerWiring& layer = blueprint.wiring->layers[id.index()];
+      scenario.groups[layer.group.index()].stack[layer.height].parameters.push_back(change.entry);
+    }
   Problems problems;
   auto changed = make_blueprint(std::move(scenario), seed, blueprint.limits, problems);
   if (changed != nullptr && !check_model(*changed).empty() && check_model(blueprint).empty()) return nullptr;

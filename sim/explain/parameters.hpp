@@ -55,4 +55,15 @@ std::vector<LayerParameter> parameters_of(const Blueprint& blueprint, LayerId la
 std::shared_ptr<const Blueprint> with_change(const Blueprint& blueprint, const ParameterChange& change,
                                              std::uint64_t seed, Duration longer_by = {});
 
+/// The same for several changes of `scenario`, which is a copy of the blueprint's own with other times.
+std::shared_ptr<const Blueprint> with_changes(Scenario scenario, const std::vector<ParameterChange>& changes,
+                                              const Blueprint& blueprint, std::uint64_t seed);
+
+/// The change alone if its protocol has no new objection to it. Otherwise the change with the smallest
+/// change of a second number of the layer that removes the objection. Empty if there is none.
+std::vector<ParameterChange> permitted_changes(const Blueprint& blueprint, const ParameterChange& change);
+
+/// The values of --set that make the change: one, or one for each group if other groups have the layer too.
+std::vector<std::string> sets_of(const ParameterChange& change, const Blueprint& blueprint);
+
 }  // namespace netsplit

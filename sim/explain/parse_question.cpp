@@ -386,7 +386,7 @@ WhySubject subject_in_run(const std::string& text, const Simulation& simulation,
 namespace netsplit {
 
 SubjectSearch::SubjectSearch(std::string text, Explainer& explainer)
-    : text_(std::move(text)), explainer_(explainer) {
+    : text_(pasted::without_step_number(std::move(text))), explainer_(explainer) {
   const auto blueprint = explainer.simulation().shared_blueprint(), plain = with_plain_names(blueprint);
   const bool is_of_trace = pasted::is_trace_line(text_);
   if (!is_of_trace) known_ = pasted::stated_subject(text_, *plain);

@@ -99,6 +99,14 @@ std::string_view behind_time(std::string_view text) {
   return has_time ? text.substr(unit + 1) : std::string_view{};
 }
 
+std::string without_step_number(std::string text) {
+  const std::size_t number = std::min(text.find_first_not_of(' '), text.size()),
+                    time = text.find_first_not_of(' ', number + 1);
+  if (time != std::string::npos && time > number + 1 && is_digit(text[number]) && is_digit(text[time]))
+    text.erase(0, time);
+  return text;
+}
+
 bool begins_with_time(const std::string& bare_text, SimTime time, Duration length) {
   const int decimals = moment_decimals(length);
   return std::ranges::any_of(std::array{Language::english, Language::spanish}, [&](Language language) {

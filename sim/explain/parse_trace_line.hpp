@@ -26,4 +26,7 @@ std::string_view behind_time(std::string_view text);
 /// Whether a bare text begins with that time, as a report of a run of that length prints it in any language.
 bool begins_with_time(const std::string& bare_text, SimTime time, Duration length);
 
+/// Removes the number before the time of a step of an answer.
+std::string without_step_number(std::string text);
+
 }  // namespace netsplit::pasted

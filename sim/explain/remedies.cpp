@@ -1,23 +1,21 @@
 #include "sim/explain/remedies.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
 #include <exception>
 #include <limits>
 #include <set>
+#include <span>
 #include <string>
 #include <tuple>
 #include <utility>
 
 #include "sim/causes/state_paths.hpp"
-#include "sim/causes/walk/shortfall.hpp"
 #include "sim/node/setting.hpp"
 #include "sim/report/ending_text.hpp"
-#include "sim/report/warnings/model_check.hpp"
-#include "sim/report/warnings/run_warnings.hpp"
-#include "sim/run/run_briefly.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/words/words.hpp"
 
@@ -33,22 +31,16 @@ constexpr std::size_t kMostRemedies = 3, kMostAlternatives = 3;
 /// more if it starts programs.
 constexpr std::uint64_t kShareToVary = 20, kLeastEvents = 20'000, kEventsOfPrograms = 500'000;
 
-constexpr Text kWithSetting{"With {0}={1} on {2}", "Con {0}={1} en {2}"};
+constexpr Text kWithSetting{"With {}", "Con {}"};
 constexpr Text kWithSpeed{"With {0} working {1} times as fast", "Con una velocidad de {0} {1} veces mayor"};
 constexpr Text kWithBandwidth{"With a bandwidth of {0} on {1}", "Con un ancho de banda de {0} en {1}"};
 constexpr Text kRemedyHolds{"{0}, it holds{1}.", "{0}, se cumple{1}."};
 constexpr Text kRemedyFails{"{0}, it still fails{1}.", "{0}, sigue sin cumplirse{1}."};
 constexpr Text kRemedyReads{": {0} is {1}", ": {0} vale {1}"};
-constexpr Text kRemedyBreaks{"But expectation {} then fails.",
-                             "Pero entonces no se cumple la expectativa {}."};
-constexpr Text kRemedyCosts{"{0} operations then fail instead of {1}.",
-                            "Entonces fallan {0} operaciones en vez de {1}."};
-constexpr Text kOnlyThisScenario{
-    "Only this scenario was tested. A change may do harm under other faults.",
-    "Solo se probó este escenario. Un cambio puede ser dañino ante otros fallos."};
-constexpr Text kRemedyWorsens{"But expectation {} then fails by more.",
-                              "Pero entonces empeora la expectativa {}."};
-constexpr Text kRemedyHarms{"This gets worse: {}.", "Esto empeora: {}."};
+constexpr Text kHoldsAlready{" from the beginning of its time", " desde que empieza su plazo"};
+/// The shifts of the faults in the runs that confirm a remedy, in thousandths of the first fault's time. They
+/// are no multiples of usual periods.
+constexpr std::array<std::int64_t, 3> kShifts{43, -109, 227};
 
 std::string in_bits(Bandwidth bandwidth) {
   std::int64_t number = bandwidth.bits_per_second;
@@ -59,60 +51,6 @@ std::string in_bits(Bandwidth bandwidth) {
     prefix = larger;
   }
   return fmt::to_string(number) + prefix + "bit/s";
-}
-
-/// Sentences on the expectations, requests and harms that are worse in the changed run.
-UserText price_of_change(const Simulation& before, const Simulation& after, std::size_t stated) {
-  UserText price;
-  for (std::size_t e = 0; e < std::min(stated, before.judge().judgements().size()); ++e) {
-    if (after.judge().judgements()[e].verdict != Verdict::failed) continue;
-    const auto was = causes::shortfall_of(before, {}, e), is = causes::shortfall_of(after, {}, e);
-    if (before.judge().judgements()[e].verdict == Verdict::held)
-      price = joined(price, " ", say(kRemedyBreaks, e + 1));
-    else if (was && is && was->is_too_high && was->other == nullptr &&
-             is->value - is->value / 10 > was->value)
-      price = joined(price, " ", say(kRemedyWorsens, e + 1));
-  }
-  const RunEnding was = ending_of(before), is = ending_of(after);
-  if (is.requests.not_ok > was.requests.not_ok + was.requests.not_ok / 10)
-    price = joined(price, " ",
-                   say(kRemedyCosts, count_text(is.requests.not_ok), count_text(was.requests.not_ok)));
-  const auto troubles = [](const RunEnding& ending) {
-    std::vector<RunEnding::Amount> all = ending.harms;
-    for (const auto& amount : {ending.killed_members, ending.outage})
-      if (amount) all.push_back(*amount);
-    return all;
-  };
-  UserText worse = is.bad_states.size() > was.bad_states.size() ? bad_state_text(is) : UserText{};
-  for (const RunEnding::Amount& amount : troubles(is)) {
-    const auto covers = [&](const RunEnding::Amount& old) {
-      return was.entry(old).name == is.entry(amount).name && amount.value <= old.value + old.value / 10;
-    };
-    if (std::ranges::none_of(troubles(was), covers))
-      worse = joined(worse, "; ", amount_text(is, amount, after.blueprint()));
-  }
-  return worse.empty() ? price : joined(price, " ", say(kRemedyHarms, worse));
-}
-
-/// Whether the changed run holds only because it does less: it stops serving, gives its harm another name, or
-/// leaves its requests open. A new warning or an untested expectation counts too.
-bool avoids_the_test(const Simulation& before, const Simulation& after) {
-  const auto untested = [](const Simulation& run) {
-    return std::ranges::count(run.judge().judgements(), Verdict::not_reached, &Judgement::verdict);
-  };
-  if (untested(after) > untested(before) || run_warnings(after).size() > run_warnings(before).size())
-    return true;
-  const RunEnding was = ending_of(before), is = ending_of(after);
-  const auto is_new = [&](const RunEnding::Amount& harm) {
-    return std::ranges::none_of(was.harms,
-                                [&](const auto& old) { return was.entry(old).name == is.entry(harm).name; });
-  };
-  if (!was.harms.empty() && is.harms.size() <= was.harms.size() && std::ranges::any_of(is.harms, is_new))
-    return true;
-  return (is.kind() == RunEnding::Kind::stopped && was.kind() != is.kind()) ||
-         4 * is.requests.ok < was.requests.ok ||
-         (is.requests.ok <= was.requests.ok && 10 * is.requests.ended() < 9 * was.requests.ended() &&
-          is.requests.not_ok <= was.requests.not_ok);
 }
 
 /// A number of 0 often turns a feature off. Returns a usual value for it.
@@ -131,15 +69,21 @@ bool is_client(LayerId layer, const Blueprint& blueprint) {
          std::ranges::count(protocol.parameters, FieldType::rate, &FieldInfo::type) != 0;
 }
 
-/// The layers that the expectation reads, that lie on its paths, or that run on the nodes of those. The other
-/// layers follow.
-std::vector<LayerId> layers_in_question(const causes::Analysis& analysis, const Simulation& simulation,
-                                        const Story& story, std::size_t expectation) {
-  const Blueprint& blueprint = simulation.blueprint();
+/// The layers that lie on the paths, and those that the expectation reads.
+std::vector<LayerId> layers_on_paths(const causes::Analysis& analysis, const Simulation& simulation,
+                                     const Story& story, std::size_t expectation) {
+  std::vector<LayerId> layers;
+  for (const std::uint32_t mark : analysis.marks)
+    if (mark < story.marks().size()) layers.push_back(story.marks()[mark].layer);
   const Expectations& plan = simulation.judge().plan();
-  std::vector<LayerId> layers = causes::layers_of(plan.watches[plan.expectations[expectation].watch].claim);
-  for (auto mark = analysis.marks.rbegin(); mark != analysis.marks.rend(); ++mark)
-    if (*mark < story.marks().size()) layers.push_back(story.marks()[*mark].layer);
+  for (const LayerId layer : causes::layers_of(plan.watches[plan.expectations[expectation].watch].claim))
+    layers.push_back(layer);
+  return layers;
+}
+
+/// Adds the layers that run on the nodes of the paths, and then all others.
+std::vector<LayerId> with_other_layers(std::vector<LayerId> layers, const causes::Analysis& analysis,
+                                       const Blueprint& blueprint) {
   const std::vector<LayerWiring>& all = blueprint.wiring->layers;
   std::vector<bool> is_on_path(blueprint.scenario.groups.size(), analysis.steps.empty());
   for (const LayerId layer : layers) is_on_path[all[layer.index()].group.index()] = true;
@@ -156,20 +100,12 @@ std::vector<LayerId> layers_in_question(const causes::Analysis& analysis, const 
 
 }  // namespace
 
-void add_remedy_lines(Explanation& answer) {
-  using Kind = ExplanationLine::Kind;
-  for (const Remedy& remedy : answer.remedies)
-    answer.lines.push_back(
-        {remedy.holds ? Kind::finding : Kind::text, remedy.says, &remedy == answer.remedies.data()});
-  if (std::ranges::any_of(answer.remedies, &Remedy::holds))
-    answer.lines.push_back({Kind::text, say(kOnlyThisScenario)});
-}
-
 RemedySearch::RemedySearch(const Simulation& simulation, ExpectationIndex expectation,
                            std::vector<Lever> levers, std::uint64_t most_events, std::size_t stated)
     : simulation_(simulation),
       expectation_(expectation.value),
       stated_(stated),
+      first_(first_disturbance(simulation)),
       events_left_(most_events),
       events_to_vary_(most_events / kShareToVary) {
   for (Lever& lever : levers) {
@@ -192,7 +128,12 @@ void RemedySearch::add_ladder(const LayerParameter& parameter, const Lever& leve
   std::int64_t last = start;
   // A time of 0 has no scale, so its steps are wider.
   const bool is_wide = !is_declared && parameter.number()->number == 0;
+  // A timeout of minutes may have to fall to seconds.
+  const bool falls_far = !is_declared && !is_wide && lever.kind == Lever::Kind::lower &&
+                         parameter.number()->field->type == FieldType::duration &&
+                         Duration{start} >= std::chrono::minutes{2};
   for (std::int64_t factor : kFactors) {
+    if (falls_far) factor *= factor;
     if (is_wide) factor *= factor * factor;
     if (start > std::numeric_limits<std::int64_t>::max() / (2 * factor)) break;
     const std::int64_t number =
@@ -210,10 +151,13 @@ void RemedySearch::vary(const causes::Analysis& analysis, const Story& story,
                         const std::vector<LayerId>& waited) {
   const Blueprint& blueprint = simulation_.blueprint();
   if (simulation_.judge().judgements()[expectation_].verdict != Verdict::failed) return;
-  std::vector<LayerId> layers = layers_in_question(analysis, simulation_, story, expectation_);
-  layers.insert(layers.begin(), waited.begin(), waited.end());
+  for (const ToldMark& mark : story.marks()) refusal_.note({mark.layer, mark.index}, blueprint);
+  std::vector<LayerId> on_paths = layers_on_paths(analysis, simulation_, story, expectation_);
+  on_paths.insert(on_paths.begin(), waited.begin(), waited.end());
   std::set<LayerId> seen;
-  for (const LayerId layer : layers) {
+  for (const LayerId layer : with_other_layers(on_paths, analysis, blueprint)) {
+    if (std::ranges::count(on_paths, layer) == 0)
+      first_off_path_ = std::min(first_off_path_, ladders_.size());
     if (is_client(layer, blueprint) || !seen.insert(layer).second) continue;
     for (const LayerParameter& parameter : parameters_of(blueprint, layer)) {
       const auto moves_it = [&](const Ladder& ladder) {
@@ -227,8 +171,10 @@ void RemedySearch::vary(const causes::Analysis& analysis, const Story& story,
       if (others.size() > kMostAlternatives) others.clear();
       for (const ParameterChange& other : others) {
         const auto* const flag = std::get_if<bool>(&other.entry.second);
+        const FieldInfo& field = blueprint.protocols[layer.index()]->parameters[other.entry.first];
+        if (flag != nullptr && !*flag && field.protects_data) continue;
         // Other words may describe the application. Turning a feature off is the largest change.
-        if (flag != nullptr || blueprint.protocols[layer.index()]->parameters[other.entry.first].is_compared)
+        if (flag != nullptr || field.is_compared)
           ladders_.push_back({{{flag == nullptr || *flag ? kFactorOfWord : kFactorOfOff, other}}});
       }
       // A time of 0 may stand for the one that the layer waited.
@@ -247,66 +193,132 @@ double RemedySearch::share() const {
   return is_over() ? 1 : static_cast<double>(next_) / static_cast<double>(ladders_.size());
 }
 
-bool RemedySearch::begin_run(const Ladder& ladder) {
+bool RemedySearch::describe_change(const Ladder& ladder) {
   const Blueprint& blueprint = simulation_.blueprint();
-  if (!ladder.lever) events_left_ = std::min(events_left_, events_to_vary_);
-  if (events_left_ <= simulation_.counters().events) return false;
   const auto& [factor, change, delay] = ladder.rungs[ladder.rung];
+  changes_.clear();
   if (change) {
-    auto changed = with_change(blueprint, *change, blueprint.seed + (is_confirming_ && !ladder.lever ? 1 : 0),
-                               is_confirming_ ? std::min(delay, 2 * blueprint.scenario.length) : Duration{0});
-    if (changed == nullptr) return false;
-    // A protocol's own rules forbid such a value.
-    const auto objections = [](const Blueprint& model) {
-      return check_model(model, ModelCheckScope::with_advice).sorted().size();
-    };
-    if (const std::size_t count = objections(*changed); count > 0 && count > objections(blueprint))
-      return false;
+    changes_ = permitted_changes(blueprint, *change);
+    if (changes_.empty()) return false;
     trying_ = {change->setting, "", change->value};
     for (const LayerId layer : change->layers)
       trying_.on += (trying_.on.empty() ? "" : ", ") +
                     blueprint.scenario.groups[blueprint.wiring->layers[layer.index()].group.index()].name;
-    trying_.says = say(kWithSetting, trying_.setting, trying_.value, trying_.on);
-    playing_ = std::make_unique<Simulation>(std::move(changed));
+    for (const ParameterChange& one : changes_)
+      for (std::string& set : sets_of(one, blueprint)) trying_.sets.push_back(std::move(set));
+    trying_.says = say(kWithSetting, set_flags(trying_));
     return true;
   }
   const Lever& lever = *ladder.lever;
   const NodeId node = lever.nodes.front();
-  Step step;
-  ResolvedStep where;
+  const auto names = [&](const NodeSet& nodes) {
+    std::vector<std::string_view> all;
+    all.reserve(nodes.size());
+    for (const NodeId one : nodes) all.emplace_back(blueprint.node_name(one));
+    return fmt::format("{}", fmt::join(all, ","));
+  };
+  std::string keys;
   if (lever.kind == Lever::Kind::speed) {
-    step.verb = verbs::Slow{.factor = verbs::Slow{}.factor / factor};
-    where.nodes = lever.nodes;
+    lever_step_ = {.verb = verbs::Slow{.factor = verbs::Slow{}.factor / factor}};
     trying_ = {"speed", blueprint.scenario.groups[blueprint.group_of[node.index()].index()].name,
                fmt::to_string(factor)};
     trying_.says = say(kWithSpeed, trying_.on, factor);
+    keys = fmt::format(R"("slow":"{}","factor":{})", trying_.on, 1 / static_cast<double>(factor));
   } else {
     const NodeId peer = lever.peers.front();
     const Bandwidth wider{
         blueprint.links->line(blueprint.links->number_of(node, peer)).link.bandwidth.bits_per_second *
         factor};
     if (wider.bits_per_second == 0) return false;
-    step.verb = verbs::Degrade{.change = {.bandwidth = wider}};
-    where.pairs = {{lever.nodes, lever.peers}};
+    lever_step_ = {.verb = verbs::Degrade{.change = {.bandwidth = wider}}};
     trying_ = {"bandwidth", blueprint.node_name(node) + " -> " + blueprint.node_name(peer), in_bits(wider)};
     trying_.says = say(kWithBandwidth, trying_.value, trying_.on);
+    keys = fmt::format(R"("degrade":"{} -> {}","bandwidth":"{}")", names(lever.nodes), names(lever.peers),
+                       trying_.value);
   }
-  playing_ = std::make_unique<Simulation>(simulation_.shared_blueprint());
-  playing_->act(std::move(step), std::move(where));
+  const std::string step = fmt::format(R"({{"at":"0s",{}}})", keys);
+  trying_.sets = {blueprint.scenario.timeline.empty() ? fmt::format("/timeline=[{}]", step)
+                                                      : "/timeline/-=" + step};
   return true;
 }
 
+std::vector<RemedySearch::Check> RemedySearch::checks_of(const Ladder& ladder) const {
+  const Blueprint& blueprint = simulation_.blueprint();
+  // A longer time may only move the failure past the end of the run.
+  const Duration longer = std::min(ladder.rungs[ladder.rung].delay, 2 * blueprint.scenario.length);
+  std::vector<Check> checks;
+  for (const std::int64_t share : first_ == kForever ? std::span<const std::int64_t>() : kShifts)
+    checks.push_back({blueprint.seed, (first_ - kStart) / 1000 * share});
+  // A failure may need a fault at the instant of a timer. A round shift keeps that instant for usual periods.
+  Duration round = std::chrono::seconds{10};
+  while (round > Duration{0} && 2 * round > first_ - kStart) round /= 10;
+  if (first_ != kForever) checks.push_back({blueprint.seed, round});
+  // Any change moves random events, so one of many changes may hold by chance.
+  if (!ladder.lever || longer > Duration{0})
+    checks.push_back({blueprint.seed + (ladder.lever ? 0 : 1), Duration{0}, longer});
+  return checks;
+}
+
+bool RemedySearch::begin_run(const Ladder& ladder) {
+  const Blueprint& blueprint = simulation_.blueprint();
+  const bool is_check = !checks_.empty();
+  const std::uint64_t left =
+      ladder.lever || is_check ? events_left_ : std::min(events_left_, events_to_vary_);
+  if (left <= simulation_.counters().events || (!is_check && !describe_change(ladder))) return false;
+  const Check check = is_check ? checks_.back() : Check{blueprint.seed};
+  std::optional<Scenario> moved =
+      check.shift == Duration{0} ? std::nullopt : shifted(blueprint, first_, check.shift);
+  const std::uint64_t seed =
+      moved || check.shift == Duration{0} ? check.seed : check.seed + checks_.size() + 1;
+  Scenario scenario = moved ? std::move(*moved) : Scenario(blueprint.scenario);
+  scenario.length += check.longer_by;
+  if (is_check && awaits()) expect_at_end(scenario, expectation_);
+  auto changed = with_changes(std::move(scenario), changes_, blueprint, seed);
+  if (changed == nullptr) return false;
+  playing_ = std::make_unique<RemedyRun>(std::move(changed), is_check ? kForever : first_);
+  if (is_check && !ladder.lever) playing_->watch_refusals();
+  if (!changes_.empty()) return true;
+  const Lever& lever = *ladder.lever;
+  playing_->simulation().act(lever_step_, lever.kind == Lever::Kind::speed
+                                              ? ResolvedStep{.nodes = lever.nodes}
+                                              : ResolvedStep{.pairs = {{lever.nodes, lever.peers}}});
+  return true;
+}
+
+bool RemedySearch::awaits() const {
+  return simulation_.blueprint().scenario.expectations[expectation_].mode ==
+         ExpectationSpec::Mode::eventually;
+}
+
+bool RemedySearch::judge_check(Ladder& ladder) {
+  const Simulation& run = playing_->simulation();
+  const auto is_known = [&](const std::string& harm) { return std::ranges::count(known_harms_, harm) != 0; };
+  const Judgement& judgement = run.judge().judgements()[expectation_];
+  // The state was still there when its time began, and is lost later.
+  const bool only_postpones = awaits() && judgement.took() == Duration{0} &&
+                              run.judge().judgements().back().verdict == Verdict::failed;
+  // A manager that no longer fails over avoids the fault's harm, and all its use.
+  const bool gives_up =
+      !playing_->last_refusal().name.empty() && playing_->last_refusal().name != refusal_.name;
+  if (judgement.verdict == Verdict::failed || only_postpones || gives_up ||
+      !std::ranges::all_of(harms_of(run), is_known)) {
+    checks_.clear();
+    return ++ladder.rung < ladder.rungs.size();
+  }
+  checks_.pop_back();
+  if (checks_.empty()) ladder.result = trying_;
+  return !checks_.empty();
+}
+
 bool RemedySearch::judge_run(Ladder& ladder) {
-  const Judgement& judgement = playing_->judge().judgements()[expectation_];
+  const Simulation& run = playing_->simulation();
+  const Judgement& judgement = run.judge().judgements()[expectation_];
   if (judgement.verdict == Verdict::not_reached) return false;
   trying_.holds = judgement.verdict == Verdict::held;
-  // Any change moves random events, so one of many changes may hold by chance.
-  if (std::exchange(is_confirming_, false)) {
-    if (trying_.holds) ladder.result->holds = true;
-    else ladder.result.reset();
-    return !trying_.holds && ++ladder.rung < ladder.rungs.size();
-  }
-  if (!ladder.lever && trying_.holds && avoids_the_test(simulation_, *playing_)) return false;
+  ladder.result.reset();
+  if (trying_.holds &&
+      (stalls(simulation_, run, first_) || (!ladder.lever && avoids_the_test(simulation_, run))))
+    return false;
   UserText reads;
   // The first moment at which an `always` fails says nothing about the size of the failure.
   if (judgement.witness && judgement.witness->event == kNoEvent && !judgement.witness->readings.empty())
@@ -314,26 +326,37 @@ bool RemedySearch::judge_run(Ladder& ladder) {
         first.value && first.value->type == ValueType::number) {
       trying_.measured = first.value->number;
       reads = say(kRemedyReads, first.text,
-                  UserText{words_of(*first.value, playing_->blueprint(), Language::english),
-                           words_of(*first.value, playing_->blueprint(), Language::spanish)});
+                  UserText{words_of(*first.value, run.blueprint(), Language::english),
+                           words_of(*first.value, run.blueprint(), Language::spanish)});
     }
+  if (trying_.holds && awaits() && judgement.took() == Duration{0}) {
+    // A state that only stays, and helps no request, is the state in name only.
+    const std::int64_t failed = ending_of(simulation_).requests.not_ok;
+    if (failed > 0 && 10 * ending_of(run).requests.not_ok > 9 * failed) return false;
+    reads = say(kHoldsAlready);
+  }
   trying_.says = say(trying_.holds ? kRemedyHolds : kRemedyFails, trying_.says, reads);
-  const UserText price = trying_.holds ? price_of_change(simulation_, *playing_, stated_) : UserText{};
-  trying_.says = joined(trying_.says, " ", price);
-  ladder.has_price = !price.empty();
-  ladder.result = trying_;
-  is_confirming_ = trying_.holds && (!ladder.lever || ladder.rungs[ladder.rung].delay > Duration{0});
-  if (is_confirming_) ladder.result->holds = false;
-  return is_confirming_ || (!trying_.holds && ++ladder.rung < ladder.rungs.size());
+  if (trying_.holds) {
+    const RemedyPrice price = price_of_change(simulation_, run, stated_);
+    trying_.price = price.says;
+    trying_.does_harm = price.does_harm;
+    known_harms_ = harms_of(run);
+    for (std::string& harm : harms_of(simulation_)) known_harms_.push_back(std::move(harm));
+    checks_ = checks_of(ladder);
+  }
+  if (checks_.empty()) ladder.result = trying_;
+  return !checks_.empty() || (!trying_.holds && ++ladder.rung < ladder.rungs.size());
 }
 
 void RemedySearch::choose_remedies() {
   std::vector<const Ladder*> chosen;
   for (const Ladder& ladder : ladders_)
     if (ladder.result && (ladder.result->holds || ladder.lever)) chosen.push_back(&ladder);
-  const auto rank = [](const Ladder* one) {
-    return std::tuple(!one->result->holds, one->has_price,
-                      one->result->holds ? one->rungs[one->rung].factor : 0);
+  const auto rank = [&](const Ladder* one) {
+    const Remedy& remedy = *one->result;
+    return std::tuple(!remedy.holds, remedy.does_harm,
+                      static_cast<std::size_t>(one - ladders_.data()) >= first_off_path_,
+                      !remedy.price.empty(), remedy.holds ? one->rungs[one->rung].factor : 0);
   };
   std::stable_sort(chosen.begin(), chosen.end(),
                    [&](const Ladder* a, const Ladder* b) { return rank(a) < rank(b); });
@@ -343,26 +366,47 @@ void RemedySearch::choose_remedies() {
     const auto is_alike = [&](const Remedy& other) {
       return other.setting == remedy.setting && other.on == remedy.on;
     };
-    if (remedies_.size() < kMostRemedies && std::ranges::none_of(remedies_, is_alike))
+    const bool is_outdone = remedy.does_harm && !remedies_.empty();
+    if (remedies_.size() < kMostRemedies && !is_outdone && std::ranges::none_of(remedies_, is_alike))
       remedies_.push_back(remedy);
   }
 }
 
+bool RemedySearch::find_start(const std::function<bool()>& keep_going) {
+  if (start_ || first_ == kForever || is_over()) return true;
+  if (playing_ == nullptr) playing_ = std::make_unique<RemedyRun>(simulation_.shared_blueprint(), first_);
+  while (!playing_->start() && playing_->simulation().state() == Simulation::State::running) {
+    if (keep_going && !keep_going()) return false;
+    playing_->play_briefly();
+  }
+  start_ = playing_->start().value_or(RemedyRun::Start{});
+  playing_.reset();
+  return true;
+}
+
 bool RemedySearch::play(const std::function<bool()>& keep_going) {
-  constexpr std::uint64_t kEventsAtOnce = 4096;
+  if (!find_start(keep_going)) return false;
   while (!is_over()) {
+    Ladder& ladder = ladders_[next_];
     bool goes_further = false;
     try {
-      if (playing_ != nullptr || begin_run(ladders_[next_])) {
-        while (playing_->state() == Simulation::State::running &&
-               playing_->counters().events <= events_left_) {
+      if (playing_ != nullptr || begin_run(ladder)) {
+        const Simulation& run = playing_->simulation();
+        // With another leader or fewer nodes, the faults would test something else.
+        const auto starts_otherwise = [&] { return playing_->start() && playing_->start() != start_; };
+        while (run.state() == Simulation::State::running && run.counters().events <= events_left_ &&
+               !starts_otherwise()) {
           if (keep_going && !keep_going()) return false;
-          run_briefly(*playing_, kEventsAtOnce, playing_->blueprint().end());
+          playing_->play_briefly();
         }
-        const std::uint64_t least =
-            simulation_.blueprint().scenario.programs.empty() ? kLeastEvents : kEventsOfPrograms;
-        events_left_ -= std::min(events_left_, std::max(least, playing_->counters().events));
-        goes_further = playing_->state() == Simulation::State::finished && judge_run(ladders_[next_]);
+        const std::uint64_t least = simulation_.blueprint().scenario.programs.empty() ? kLeastEvents
+                                                                                      : kEventsOfPrograms,
+                            spent = std::max(least, run.counters().events);
+        events_left_ -= std::min(events_left_, spent);
+        if (!ladder.lever && checks_.empty()) events_to_vary_ -= std::min(events_to_vary_, spent);
+        if (starts_otherwise()) goes_further = ++ladder.rung < ladder.rungs.size();
+        else if (run.state() == Simulation::State::finished)
+          goes_further = checks_.empty() ? judge_run(ladder) : judge_check(ladder);
       }
     } catch (const std::exception&) {
       // A protocol that fails with the new value offers no remedy.
@@ -370,7 +414,7 @@ bool RemedySearch::play(const std::function<bool()>& keep_going) {
     }
     playing_.reset();
     if (goes_further) continue;
-    if (std::exchange(is_confirming_, false)) ladders_[next_].result.reset();
+    checks_.clear();
     ++next_;
   }
   choose_remedies();

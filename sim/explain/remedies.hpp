@@ -4,18 +4,22 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <limits>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/causes/analysis.hpp"
 #include "sim/explain/explanation.hpp"
 #include "sim/explain/parameters.hpp"
+#include "sim/explain/remedy_run.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit {
 
-/// Moves each lever and each parameter by a factor of 2, 4 and 8, until the expectation holds.
+/// Moves each lever and each parameter by a factor of 2, 4 and 8, until the expectation holds. A change must
+/// keep the start of the run and its service, and must also hold when the faults come at other times.
 class RemedySearch {
  public:
   /// `simulation` must be finished and must outlive this object. No run begins after `most_events`.
@@ -48,33 +52,59 @@ class RemedySearch {
   struct Ladder {
     std::vector<Rung> rungs;
     std::optional<causes::Lever> lever{};
-    /// The last run, and whether it holds only at a price.
+    /// The last run that failed, or the change that has passed all checks.
     std::optional<Remedy> result{};
-    bool has_price = false;
     std::size_t rung = 0;
   };
 
+  /// A run that confirms a change.
+  struct Check {
+    std::uint64_t seed = 0;
+    Duration shift{0}, longer_by{0};
+  };
+
+  /// Whether the expectation is an `eventually`.
+  bool awaits() const;
+  bool find_start(const std::function<bool()>& keep_going);
+  /// Fills `trying_` and `changes_`. Returns false if the protocol forbids the value.
+  bool describe_change(const Ladder& ladder);
+  std::vector<Check> checks_of(const Ladder& ladder) const;
   void add_ladder(const LayerParameter& parameter, const causes::Lever& lever, bool is_declared);
   /// Returns false if the setting cannot move that far.
   bool begin_run(const Ladder& ladder);
-  /// Returns whether the ladder needs another run.
+  /// These two return whether the ladder needs another run.
   bool judge_run(Ladder& ladder);
+  bool judge_check(Ladder& ladder);
   void choose_remedies();
 
   const Simulation& simulation_;
   std::size_t expectation_, stated_;
+  /// The first disturbance, and the state of the original run before it.
+  SimTime first_;
+  std::optional<RemedyRun::Start> start_;
+  /// The ladders of the layers on the paths come first.
   std::vector<Ladder> ladders_;
+  std::size_t first_off_path_ = std::numeric_limits<std::size_t>::max();
   std::uint64_t events_left_, events_to_vary_;
   std::size_t next_ = 0;
-  std::unique_ptr<Simulation> playing_;
+  std::unique_ptr<RemedyRun> playing_;
   /// The change of the current run.
   Remedy trying_;
-  /// The current run repeats a change with another seed.
-  bool is_confirming_ = false;
+  /// The same as parameters. Without any, the change is `lever_step_`.
+  std::vector<ParameterChange> changes_;
+  Step lever_step_;
+  /// The checks that the change has yet to pass. They may show no harm but the known ones.
+  std::vector<Check> checks_;
+  std::vector<std::string> known_harms_;
+  /// That of the original run.
+  LastRefusal refusal_;
   std::vector<Remedy> remedies_;
 };
 
-/// Adds the sentences for the answer's remedies.
+/// The flags of a remedy, as a shell needs them.
+std::string set_flags(const Remedy& remedy);
+
+/// Adds the sentences for the answer's remedies, or says that there is none.
 void add_remedy_lines(Explanation& answer);
 
 }  // namespace netsplit

@@ -12,17 +12,12 @@
 namespace netsplit {
 namespace {
 
-constexpr Text kCauseIs{"The cause is {0}: in a second run without it, {1}.",
-                        "La causa es {0}: en una segunda ejecución sin ese fallo, {1}."};
-constexpr Text kHeldBecause{
-    "It held because of {}. netsplit repeated the run without that fault, and then it did not hold.",
-    "Se cumplió debido a {}. netsplit repitió la ejecución sin ese fallo, y entonces no se cumplió."};
-constexpr Text kCausesAre{
-    "It takes {0} together. netsplit repeated the run without each of them, and every time {1}.",
-    "Hacen falta a la vez {0}. netsplit repitió la ejecución quitándolos de uno en uno, y en cada caso {1}."};
+constexpr Text kCauseIs{"Tested: without {0}, {1}.", "Comprobado: sin {0}, {1}."};
+constexpr Text kCausesAre{"Tested: without any one of {0}, {1}.",
+                          "Comprobado: basta quitar uno de los fallos {0} y {1}."};
 constexpr Text kCausesListed{"{0} and {1}", "{0} y {1}"};
-constexpr Text kWithoutHolds{"the expectation held", "la expectativa se cumplió"};
-constexpr Text kWithoutFails{"the expectation failed", "la expectativa no se cumplió"};
+constexpr Text kWithoutHolds{"the expectation holds", "la expectativa se cumple"};
+constexpr Text kWithoutFails{"the expectation fails", "la expectativa no se cumple"};
 constexpr Text kWithoutOtherValue{"Without {0}, {1} is {2} instead of {3}.",
                                   "Sin {0}, {1} vale {2} en vez de {3}."};
 constexpr Text kWithoutOtherNodes{"Without {0}, the condition is true of {1} of {3} nodes instead of {2}.",
@@ -146,7 +141,9 @@ ChainCheck check_chain(const WhyChain& chain, std::vector<FaultId> named, const 
   for (const OtherRuns::One& one : others.runs()) {
     const Verdict verdict = one.judgements[expectation].verdict;
 
-    if (verdict == Verdict::failed && one.fault == chain.steps.back().fault)
+    // A reaction is also missing without the fault that calls for it.
+    if (verdict == Verdict::failed && one.fault == chain.steps.back().fault &&
+        chain.start == WhyChain::Start::event)
       check.spare =
           fault_in_sentence(one.fault, blueprint, simulation.receipts()[one.fault.index()].first_begin);
   }
@@ -269,9 +266,7 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
   }
   causes.reserve(needed.size());
   for (const FaultId fault : needed) causes.push_back(named(fault));
-  if (causes.size() == 1 && was.verdict == Verdict::held)
-    told.insert(told.begin(), say(kHeldBecause, causes.front()));
-  else if (!causes.empty())
+  if (!causes.empty())
     told.insert(told.begin(),
                 cause_text(causes, was.verdict == Verdict::held ? kWithoutFails : kWithoutHolds));
   // A reaction to a fault is not expected without that fault.

@@ -14,7 +14,7 @@ bool is_repair(FaultId step, const Blueprint& blueprint);
 /// Leaves out the repairs, unless there is no other cause. A fault with `for` includes its end too.
 std::vector<FaultId> without_repairs(std::vector<FaultId> causes, const Blueprint& blueprint);
 
-/// "The cause is «cut»: in a second run without it, OUTCOME." Requires at least one fault.
+/// "Tested: without «cut», OUTCOME." Requires at least one fault.
 UserText cause_text(const std::vector<UserText>& faults, const Text& outcome);
 
 /// Names the faults without which the verdict or its value is different. Otherwise says that no fault makes a

@@ -35,7 +35,7 @@ constexpr Text kCellUntested{"not tested", "sin probar"};
 constexpr Text kRowOfLostWrites{"confirmed writes lost", "escrituras confirmadas perdidas"};
 
 constexpr Text kQuotedCommand{"the step “{}”", "el paso “{}”"};
-constexpr Text kNotMarked{"this did not happen", "esto no ocurrió"};
+constexpr Text kNotMarked{"this does not happen", "esto no ocurre"};
 constexpr Text kMarkedThen{"Without {0}, this happens at {1} instead.", "Sin {0}, esto ocurre a los {1}."};
 constexpr Text kNotLinked{
     "No recorded event links {} to this. It may have changed a node's state, prevented something, or changed random choices.",
@@ -187,8 +187,9 @@ void add_mark_findings(Explanation& answer, const MarkLine& line,
     if (!remark.empty()) remarks.push_back(remark);
   }
   std::vector<UserText> names;
-  for (const FaultId fault : without_repairs(std::move(causes), blueprint))
-    names.push_back(removed_fault(fault, simulation));
+  answer.causes = without_repairs(std::move(causes), blueprint);
+  names.reserve(answer.causes.size());
+  for (const FaultId fault : answer.causes) names.push_back(removed_fault(fault, simulation));
   if (!names.empty()) remarks.insert(remarks.begin(), cause_text(names, kNotMarked));
   for (UserText& remark : remarks)
     answer.lines.push_back({ExplanationLine::Kind::finding, std::move(remark)});

@@ -244,8 +244,8 @@ Cambiar la ejecución
 
 Otras opciones
   --json                  imprime la explicación como JSON
-  --details               muestra también ejemplos de las causas menores y
-                          eventos sin relación registrada
+  --details               muestra también toda la cadena de eventos, las causas
+                          menores y más remedios
   --diagram ARCHIVO       dibuja en SVG un diagrama de secuencia con los pasos
                           que llevan al resultado
   --lang en|es            idioma de la salida. Por defecto, el de LANG

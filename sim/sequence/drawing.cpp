@@ -152,6 +152,10 @@ class SlideDrawer {
                    {16, is_violation ? Paint::harm : Paint::dim, false, Align::right}));
     band.take_left(kNotes - band.x);
     band.take_right(6);
+    for (const std::size_t step : row.steps) {
+      add_label(both(fmt::to_string(step)), Box::around(band.take_left(36).middle(), {24, 24}),
+                {16, Paint::surface, true}, Paint::accent);
+    }
     draw_note(row, band);
     const Point at{row.node == kNobody ? 0 : x_.at(row.node), y};
     for (const double x : walls_of(row))
@@ -166,7 +170,8 @@ class SlideDrawer {
       case Row::Kind::gap: return draw_wave(y);
       case Row::Kind::violation: return draw_values(y);
       case Row::Kind::loss: return;
-      default: add(box_shape(Depth::mark, Box::around(at, {11, 11}), 6, Paint::text));
+      default:
+        if (row.node != kNobody) add(box_shape(Depth::mark, Box::around(at, {11, 11}), 6, Paint::text));
     }
   }
 

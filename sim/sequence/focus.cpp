@@ -83,6 +83,17 @@ void add_operations(const std::vector<ClientOperation>& operations, const Scenar
   }
 }
 
+void add_answer_steps(const std::vector<AnswerStep>& steps, Focus& focus) {
+  for (AnswerStep step : steps) {
+    step.says = unmarked(step.says);
+    if (step.event != kNoEvent) focus.path.push_back(step.event);
+    focus.window.from = std::min(focus.window.from, step.time);
+    if (step.event != kNoEvent && step.time > focus.window.until)
+      end_with(step.event, step.node, step.time, focus);
+    focus.steps.push_back(std::move(step));
+  }
+}
+
 void add_verdict_of(std::size_t index, const Simulation& run, Focus& focus) {
   const ExpectationSpec& spec = run.blueprint().scenario.expectations[index];
   const Judgement& judgement = run.judge().judgements()[index];
@@ -134,6 +145,7 @@ Focus focus_of(const Explainer& explainer, const Explanation& explanation) {
     end_with(record->event != kNoEvent ? record->event : record->cause, record->node, record->time, focus);
   if (const auto* index = std::get_if<ExpectationIndex>(&explanation.subject))
     add_verdict_of(index->value, explainer.simulation(), focus);
+  add_answer_steps(explanation.steps, focus);
   return focus;
 }
 

@@ -318,6 +318,38 @@ void add_deciding_field(const std::shared_ptr<const Blueprint>& blueprint, const
       focus.fields.emplace_back(changed.front(), NodeRange{node, 1});
 }
 
+/// Gives each step of the answer to the row of its event or fault. A step without such a row gets its own.
+void number_rows(const std::vector<AnswerStep>& steps, const StepLog& log, std::map<Number, Row>& rows) {
+  for (std::size_t i = 0; i < steps.size(); ++i) {
+    const AnswerStep& step = steps[i];
+    const Noted* const noted = log.of(step.event);
+    auto row = std::ranges::find_if(rows, [&](const auto& one) {
+      const Noted* const first = log.at(one.first);
+      if (one.second.time != step.time) return false;
+      if (first == nullptr) return step.event == kNoEvent && step.fault == kNoFault;
+      if (step.fault != kNoFault)
+        return first->record.kind == RecordKind::fault_begins && first->record.fault == step.fault;
+      return noted != nullptr && one.first == noted->step;
+    });
+    if (row == rows.end()) {
+      const auto free = std::ranges::find_if(log.all(), [&](const Noted& one) {
+        return one.record.time >= step.time && !rows.contains(one.number);
+      });
+      if (free == log.all().end()) continue;
+      const auto next = rows.lower_bound(free->number);
+      const Row before = next == rows.begin() ? Row{} : std::prev(next)->second;
+      row = rows.insert(next, {free->number,
+                               {.time = step.time,
+                                .node = step.node,
+                                .down = before.down,
+                                .holders = before.holders,
+                                .apart = before.apart}});
+    }
+    if (row->second.note.empty()) row->second.note = step.says;
+    row->second.steps.push_back(i + 1);
+  }
+}
+
 /// The messages that arrived or were lost between two rows.
 std::size_t messages_between(const StepLog& log, Number after, Number before, SimTime until) {
   std::size_t count = 0;
@@ -340,12 +372,13 @@ Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus fo
   if (const Noted* last = log.of(focus.last); last != nullptr && focus.reads_pairs)
     add_deciding_field(plain, *last, focus);
   Selection selection = select_rows(log, focus);
-  // Up to four gaps and the violation need rows too.
-  for (; selection.size() + 5 > kRowsOfSlide * kMostSlides; ++made.rows_left_out)
+  // Up to four gaps, the violation and the steps of the answer need rows too.
+  for (; selection.size() + 5 + focus.steps.size() > kRowsOfSlide * kMostSlides; ++made.rows_left_out)
     selection.erase(!focus.has_goal() ? std::prev(selection.end()) : selection.begin());
   std::map<Number, Row> rows = RowWriter(plain, focus, log, selection).write(made);
   if (!focus.violation.empty())
     rows[kNoNumber] = {.kind = Row::Kind::violation, .time = focus.window.until, .note = focus.violation};
+  number_rows(focus.steps, log, rows);
   std::map<Number, std::size_t> position;
   for (auto& [number, row] : rows) {
     if (!position.empty()) {

@@ -33,6 +33,8 @@ struct Focus {
   /// A property of pairs declares no fields. If the last event changed just one field, that one is shown.
   bool reads_pairs = false;
   bool folds_routine = true;
+  /// The steps of the answer. Each gets a row with its number.
+  std::vector<AnswerStep> steps{};
 
   /// Without one, the diagram shows the beginning of the window.
   bool has_goal() const { return !path.empty() || !operations.empty(); }
@@ -63,6 +65,8 @@ struct Row {
   /// The pairs of nodes that reach each other in neither direction, the lower one first. Empty in a large
   /// run.
   std::set<std::pair<NodeId, NodeId>> apart{};
+  /// The numbers of the steps of the answer that happen in this row, from 1.
+  std::vector<std::size_t> steps{};
 };
 
 struct Sequence {

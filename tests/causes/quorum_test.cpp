@@ -108,7 +108,7 @@ TEST_CASE("a voter that exited leads back to the loss of its disk") {
           {.timeline =
                R"({"at": "5s", "crash": "c", "disk": "lost", "for": "2s"}, {"at": "15s", "split": "b | rest"})",
            .expect = R"({"finally": "some of server: leader"})"}),
-      {"c exits, because it has lost its disk", "a steps down"});
+      {"a can count on only 1 of 3 voters", "c exits, because it has lost its disk"});
 }
 
 TEST_CASE("a stale read names the setting that allowed it") {
@@ -117,10 +117,10 @@ TEST_CASE("a stale read names the setting that allowed it") {
               .length = "12s",
               .timeline = R"({"at": "5s", "split": "a, ca | rest"})",
               .expect = R"({"finally": "register.linearizable"})"};
-  check_parts(answer_for(run), {"With raft-store.consistency=linearizable on server, it holds."});
+  check_parts(answer_for(run), {"With --set raft-store.consistency=linearizable, it holds."});
   run.store = "";
   run.raft += R"(, "reads": "lease", "check-quorum": false)";
-  check_parts(answer_for(run), {"With raft.reads=index on server, it holds."});
+  check_parts(answer_for(run), {"With --set raft.reads=index, it holds."});
 }
 
 }  // namespace

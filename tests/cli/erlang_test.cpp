@@ -19,7 +19,7 @@ TEST_CASE("why names the large message that kept a connection silent, also if no
                  {"at": "5s", "do": "beam.send", "on": "a", "to": "b", "size": "200MB"}],
     "expect": [{"never": "count(nodedown) > 0"}]})");
   const std::string why = netsplit::tests::unwrapped(
-      netsplit::tests::call({"why", "large.json", "1"}, {.from = folder.path()}).out);
+      netsplit::tests::call({"why", "large.json", "1", "--details"}, {.from = folder.path()}).out);
   INFO(why);
   CHECK(why.find("still in transit") != std::string::npos);
   CHECK(why.find("sent nothing") == std::string::npos);

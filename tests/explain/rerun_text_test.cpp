@@ -33,7 +33,7 @@ TEST_CASE("a fault that a later step ends is to blame, though that step has noth
                                  R"("hold": "b -> a"}, {"name": "end", "at": "20s", "release": "all"}]})",
                                  R"("crash": "b", "for": "10s"}]})"}) {
     INFO(pair);
-    CHECK(told(nodes + pair) == "The cause is «begin»: in a second run without it, the expectation held.\n");
+    CHECK(told(nodes + pair) == "Tested: without «begin», the expectation holds.\n");
   }
 }
 
@@ -43,7 +43,7 @@ TEST_CASE("a repair is not to blame for the requests that failed before it") {
               "u": {"stack": [{"load": {"targets": "s", "rate": "20/s", "patience": "1s"}}]}},
     "timeline": [{"name": "dies", "at": "20s", "crash": "s"}, {"name": "again", "at": "30s", "restart": "s"}],
     "expect": [{"finally": "request.unknown == 0"}]})") ==
-        "The cause is «dies»: in a second run without it, the expectation held.\n");
+        "Tested: without «dies», the expectation holds.\n");
 }
 
 }  // namespace

@@ -8,8 +8,13 @@
 function explanationBlocks(lines) {
   /** @type {HTMLElement[]} */
   const blocks = [];
-  for (const [kind, time, says, ...cells] of lines) {
-    if (!["event", "remark", "occurrence", "part", "difference"].includes(kind)) {
+  for (const [position, [kind, time, says, ...cells]] of lines.entries()) {
+    if (kind === "details") {
+      const rest = made("details", "why-details");
+      rest.append(made("summary", "", pick(says)), ...explanationBlocks(lines.slice(position + 1)));
+      return [...blocks, rest];
+    }
+    if (!["step", "event", "remark", "occurrence", "part", "difference"].includes(kind)) {
       blocks.push(made("p", `why-${kind}`));
       blocks[blocks.length - 1].append(sentence("", pick(says)));
       continue;
@@ -17,8 +22,9 @@ function explanationBlocks(lines) {
     const last = blocks[blocks.length - 1];
     const table = last instanceof HTMLTableElement ? last : document.createElement("table");
     if (table !== last) blocks.push(table);
-    table.className = cells.length ? "why-differences" : "why-events";
+    table.className = cells.length ? "why-differences" : kind === "step" ? "why-events why-steps" : "why-events";
     const row = table.insertRow();
+    if (kind === "step") row.insertCell().append(made("b", "", String(table.rows.length)));
     for (const cell of cells.length ? [says, ...cells] : [time, says]) row.insertCell().append(sentence("", pick(cell)));
   }
   return blocks;

@@ -13,9 +13,12 @@ namespace netsplit::cli {
 namespace {
 
 void hide_details(Explanation& explanation) {
-  constexpr Text kSeeDetails{"--details lists more events.", "--details muestra más eventos."};
+  constexpr Text kSeeDetails{"--details lists all recorded events.",
+                             "--details muestra todos los eventos registrados."};
   if (std::erase_if(explanation.lines, [](const ExplanationLine& line) { return line.is_minor; }) != 0)
-    explanation.lines.push_back({.text = say(kSeeDetails)});
+    explanation.lines.push_back(
+        {.text = say(kSeeDetails),
+         .begins_paragraph = explanation.lines.back().kind == ExplanationLine::Kind::step});
 }
 
 int why(const Arguments& arguments, const Terminal& terminal) {
@@ -63,12 +66,11 @@ Command why_command() {
   command.flags = scenario_flags();
   command.flags.push_back(
       {"--json", "", "", {"print the explanation as JSON", "imprime la explicación como JSON"}});
-  command.flags.push_back(
-      {"--details",
-       "",
-       "",
-       {"also list examples of smaller causes, and events without a recorded link",
-        "muestra también ejemplos de las causas menores y eventos sin relación registrada"}});
+  command.flags.push_back({"--details",
+                           "",
+                           "",
+                           {"also list the whole chain of events, smaller causes and further remedies",
+                            "muestra también toda la cadena de eventos, las causas menores y más remedios"}});
   command.flags.push_back(diagram_flag());
   command.examples = {
       {"why two-halves 5", {"the fifth expectation", "la quinta expectativa"}},

@@ -39,7 +39,7 @@ TEST_CASE("of two faults the one that made operations fail is blamed") {
   const std::string why = unwrapped(call({"why", file, "1"}).out);
   INFO(why);
   CHECK(has(why, "dropped by «line»"));
-  CHECK(has(why, "The cause is «line»:"));
+  CHECK(has(why, "Tested: without «line»,"));
   CHECK_FALSE(has(why, "paused"));
 }
 
@@ -51,7 +51,7 @@ TEST_CASE("an event that a later fault causes is not the same event, delayed") {
     "expect": [{"finally": "a.suspects == {}"}]})");
   const std::string why = unwrapped(call({"why", file, "a suspects b"}).out);
   INFO(why);
-  CHECK(has(why, "The cause is «gc»:"));
+  CHECK(has(why, "Tested: without «gc»,"));
   CHECK_FALSE(has(why, "instead"));
 }
 

@@ -25,9 +25,9 @@ bool has_in_order(const std::string& page, std::initializer_list<const char*> pa
 TEST_CASE("why names the cause, and then lists the events in the order of time") {
   const std::string page = call({"why", two_halves(), "5"}).out;
   INFO(page);
-  CHECK(has_in_order(
-      page, {"The cause is «cut»:", "30.00 s «cut» begins", "32.02 s node c suspects node a",
-             "32.03 s node c becomes primary, because it suspects", "90.05 s node a drops 249 writes"}));
+  CHECK(
+      has_in_order(page, {"Tested: without «cut»,", "30.00 s «cut» begins", "32.02 s node c suspects node a",
+                          "32.03 s node c becomes primary, because", "90.05 s node a drops 249 writes"}));
 }
 
 /// A file with the nodes a to e.
@@ -52,7 +52,7 @@ TEST_CASE("why names the crash that still holds a node, and how late the node ca
       "expect": [{"eventually": "a.up", "after": "first.end", "within": "1s"}])");
   const std::string page = call({"why", file, "1"}).out;
   INFO(page);
-  CHECK(has_in_order(page, {"19 s too late", "The cause is «second»", "was down because of «second»"}));
+  CHECK(has_in_order(page, {"until «second» ends", "Tested: without «second»,", "19 s too late"}));
   CHECK_FALSE(has(page, "only a part"));
 }
 
@@ -75,7 +75,7 @@ TEST_CASE("why does not take a second outage for the first one") {
                    {"name": "second", "at": "60s", "crash": "a", "for": "10s"}])");
   const std::string page = call({"why", file, "suspect#5"}).out;
   INFO(page);
-  CHECK(has(page, "The cause is «second»"));
+  CHECK(has(page, "Tested: without «second»,"));
   CHECK_FALSE(has(page, "instead"));
 }
 
@@ -88,7 +88,7 @@ TEST_CASE("why answers for all nodes of a line, and takes its beginning") {
   INFO(page);
   CHECK(has_in_order(page, {"Without «left», this does not happen: node a suspects",
                             "Without «right», this does not happen: node b suspects"}));
-  CHECK_FALSE(has(page, "The cause is"));
+  CHECK_FALSE(has(page, "Tested:"));
   CHECK(call({"why", file, "a and b suspect"}).out == page);
   CHECK(call({"why", two_halves(), "32.03 s  node c becomes"}).out ==
         call({"why", two_halves(), "c becomes primary"}).out);
@@ -102,7 +102,7 @@ TEST_CASE("a fault that a second step ends has the same answer as one with `for`
   for (const char* const asked : {"1", "depose"}) {
     const std::string page = call({"why", file, asked}).out;
     INFO(page);
-    CHECK(has_in_order(page, {"The cause is «cable»", "node a steps down"}));
+    CHECK(has_in_order(page, {"Tested: without «cable»,", "node a steps down"}));
     CHECK_FALSE(has(page, "«fix»"));
   }
 }
@@ -137,9 +137,9 @@ TEST_CASE("run and why name a fault that prevents the recovery, although no even
       "timeline": [{"name": "cut", "at": "10s", "split": "a | b..e", "for": "20s"},
                    {"name": "dies", "at": "20s", "crash": "a", "for": "20s"}],
       "expect": [{"eventually": "not a in b.suspects", "after": "cut.end", "within": "3s"}])");
-  CHECK(has_in_order(call({"why", file, "1"}).out,
-                     {"The cause is «dies»", "node a was down because of «dies»", "trusts node a again"}));
-  CHECK(has_in_order(call({"run", file}).out, {"Reason:", "Without «dies», the expectation holds."}));
+  CHECK(has_in_order(call({"why", file, "1", "--details"}).out,
+                     {"Tested: without «dies»,", "trusts node a again"}));
+  CHECK(has_in_order(call({"run", file}).out, {"Reason:", "«dies»"}));
 }
 
 TEST_CASE("why tells decisions of different kinds apart, and explains the member that is still in a set") {
@@ -151,9 +151,9 @@ TEST_CASE("why tells decisions of different kinds apart, and explains the member
       "expect": [{"eventually": "b.suspects == {}", "after": "wall.end", "within": "5s"}])");
   const std::string decision = unwrapped(call({"why", file, "d decides to down all nodes"}).out);
   INFO(decision);
-  CHECK(has(decision.substr(0, decision.find("together")), "«wall»"));
+  CHECK(has(decision.substr(0, decision.find("does not happen")), "«wall»"));
   CHECK_FALSE(has(decision, "Without «wall», this happens at"));
-  const std::string suspects = unwrapped(call({"why", file, "1"}).out);
+  const std::string suspects = unwrapped(call({"why", file, "1", "--details"}).out);
   CHECK(has(suspects, "node b suspects node d"));
   CHECK_FALSE(has(suspects, "node b suspects node e"));
 }
@@ -185,7 +185,7 @@ TEST_CASE("why names all faults that an expectation needs together") {
     "expect": [{"never": "a.suspects == {b, c}"}]})");
   const std::string page = call({"why", file, "1"}).out;
   INFO(page);
-  CHECK(has_in_order(page, {"It takes «one» and «other» together."}));
+  CHECK(has_in_order(page, {"Tested: without any one of «one» and «other»,"}));
 }
 
 TEST_CASE("why compares the runs with and without a fault in a table, before the consequences") {
@@ -200,7 +200,7 @@ TEST_CASE(
     "an expectation that missed its deadline is reported with its delay and explained by what came later") {
   CHECK(has_in_order(call({"run", two_halves(), "--set", "timeout=6s"}).out,
                      {"FAILED 1", "came true only at 35.03 s"}));
-  const std::string page = call({"why", two_halves(), "1", "--set", "timeout=6s"}).out;
+  const std::string page = call({"why", two_halves(), "1", "--set", "timeout=6s", "--details"}).out;
   INFO(page);
   CHECK(has_in_order(
       page, {"came true only at 35.03 s", "because 6 “beat” messages", "35.03 s node c becomes primary"}));

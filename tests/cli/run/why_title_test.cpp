@@ -84,7 +84,7 @@ TEST_CASE("why takes a line of what happened, with its time where the same happe
   const std::string line = report.substr(begin, report.find('\n', place) - begin);
   const auto second = call({"why", file, line});
   INFO(line << "\n" << second.out << second.err);
-  CHECK(has(second.out, "27.00 s  node a suspects node b, because"));
+  CHECK(has(second.out, "27.00 s  node a suspects node b"));
   CHECK(second.out.find("again") == std::string::npos);
   CHECK(call({"why", file, "b becomes king"}).code == 2);
 }

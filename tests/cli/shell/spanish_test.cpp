@@ -32,7 +32,7 @@ TEST_CASE("lost messages have their Spanish names, and the sentence agrees with 
       has(in_spanish({"why", reliable, "1", "--details"}), "un recibo de shop a ana se perdió en el enlace"));
   CHECK(has(in_spanish({"run", scenario_told("lessons/health-checks")}),
             "21 peticiones se descartaron por «corte»"));
-  const std::string why = in_spanish({"why", scenario_told("netsplits/two-halves"), "1"});
+  const std::string why = in_spanish({"why", scenario_told("netsplits/two-halves"), "1", "--details"});
   CHECK(has(why, "porque no llegaron 3 latidos de «a» a «c»"));
   CHECK(has(why, "los mensajes se descartaron por «corte», que actuó de los 30 s a los 90 s"));
 }

@@ -101,8 +101,8 @@ TEST_CASE("a page answers at once, and names the cause after the repeated runs")
   ask(page, Json{{"ask", "run"}, {"file", "outage.json"}, {"text", netsplit::tests::kOutage}});
   const Json first = ask(page, Json{{"ask", "why"}, {"expected", 0}});
   CHECK(first.find("tried") != nullptr);
-  CHECK(to_json_text(first).find("The cause is") == std::string::npos);
-  CHECK(page_answer(page, "expected", 0).find("The cause is «line»") != std::string::npos);
+  CHECK(to_json_text(first).find("Tested:") == std::string::npos);
+  CHECK(page_answer(page, "expected", 0).find("Tested: without «line»,") != std::string::npos);
 }
 
 }  // namespace

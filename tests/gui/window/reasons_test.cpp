@@ -168,10 +168,10 @@ TEST_CASE(
   REQUIRE(settles());
   REQUIRE(answers.size() > 1);
   CHECK(answers.front().contains(QStringLiteral("Repeating the run")));
-  CHECK_FALSE(answers.front().contains(QStringLiteral("The cause is «line»:")));
+  CHECK_FALSE(answers.front().contains(QStringLiteral("Tested: without «line»,")));
   CHECK_FALSE(answers.back().contains(QStringLiteral("Repeating the run")));
   CHECK_FALSE(answers.back().contains(QStringLiteral("gc")));
-  CHECK(answers.back().contains(QStringLiteral("The cause is «line»:")));
+  CHECK(answers.back().contains(QStringLiteral("Tested: without «line»,")));
 
   // Who leaves it hears no more of it.
   desk.leave_explanation();

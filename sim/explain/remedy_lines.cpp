@@ -1,0 +1,53 @@
+// The sentences about remedies. The best one belongs to the short answer, and the others to its details.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/base/say.hpp"
+#include "sim/explain/remedies.hpp"
+
+namespace netsplit {
+namespace {
+
+constexpr Text kNoRemedy{"netsplit found no remedy among the settings that it tried.",
+                         "netsplit no encontró ningún remedio entre los ajustes que probó."};
+constexpr Text kNoHarmlessRemedy{"netsplit found no harmless remedy.",
+                                 "netsplit no encontró ningún remedio inocuo."};
+constexpr Text kNoPrice{"Nothing gets worse in this scenario. Other faults were not tested.",
+                        "En este escenario no empeora nada. No se probaron otros fallos."};
+constexpr Text kOnlyThisScenario{"Other faults were not tested.", "No se probaron otros fallos."};
+
+}  // namespace
+
+std::string set_flags(const Remedy& remedy) {
+  std::string flags;
+  for (const std::string& set : remedy.sets)
+    flags += fmt::format(fmt::runtime(set.starts_with('/') ? "{}--set '{}'" : "{}--set {}"),
+                         flags.empty() ? "" : " ", set);
+  return flags;
+}
+
+void add_remedy_lines(Explanation& answer) {
+  using Kind = ExplanationLine::Kind;
+  const bool has_one = std::ranges::any_of(answer.remedies, &Remedy::holds);
+  const bool is_harmless = has_one && !answer.remedies.front().does_harm;
+  if (!is_harmless) answer.lines.push_back({Kind::text, say(has_one ? kNoHarmlessRemedy : kNoRemedy), true});
+  for (const Remedy& remedy : answer.remedies) {
+    const bool is_best = has_one && &remedy == answer.remedies.data();
+    const std::size_t first = answer.lines.size();
+    answer.lines.push_back(
+        {is_best && is_harmless ? Kind::finding : Kind::text, remedy.says, is_harmless || !is_best});
+    // A new step of the timeline is too long for a sentence, and must not be wrapped.
+    if (remedy.holds && remedy.sets.front().starts_with('/'))
+      answer.lines.push_back({Kind::status, both("  " + set_flags(remedy))});
+    if (is_best)
+      answer.lines.push_back({Kind::text, remedy.price.empty()
+                                              ? say(kNoPrice)
+                                              : joined(remedy.price, " ", say(kOnlyThisScenario))});
+    else if (!remedy.price.empty()) answer.lines.push_back({Kind::text, remedy.price});
+    for (std::size_t i = first; i < answer.lines.size(); ++i) answer.lines[i].is_minor = !is_best;
+  }
+}
+
+}  // namespace netsplit
