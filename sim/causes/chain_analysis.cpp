@@ -4,6 +4,7 @@
 
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::causes {
 namespace {

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/base/invariant.hpp"
 #include "sim/causes/mark_reason.hpp"
 #include "sim/causes/role_holders.hpp"
 #include "sim/causes/wanted_states.hpp"
@@ -14,6 +15,7 @@
 #include "sim/run/simulation.hpp"
 #include "sim/story/subjects.hpp"
 #include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::causes {
 namespace {
@@ -32,7 +34,7 @@ bool can_end(const ToldMark& mark, const ProtocolInfo& protocol) {
 struct Refusal {
   std::uint32_t mark = kNoRefusal;
   /// The wanted nodes that it keeps from the state.
-  NodeSet nodes{};
+  NodeSet nodes;
   /// The faults that led to it have ended.
   bool is_stale = false;
   /// It names these nodes, or a member that the claim names.
@@ -70,6 +72,7 @@ class RefusalSearch {
     if (all.empty())
       return {wanted_.came ? WhyChain{} : roles.why_deciders_are_down(confirmed.to_blame), holder};
     const Refusal& last = *std::ranges::max_element(all, {}, &Refusal::rank);
+    INVARIANT(story_.marks()[last.mark].time <= wanted_.until, "a later refusal explains nothing");
     WhyChain chain = why_refused(last.mark);
     add_other_rule(last, all, chain);
     add_later_heal(last, confirmed.needed, chain);
@@ -117,7 +120,7 @@ class RefusalSearch {
 
   Refusal refusal_in(std::uint32_t position) const {
     const ToldMark& mark = story_.marks()[position];
-    Refusal found{.mark = position};
+    Refusal found{.mark = position, .nodes = {}};
     if (declared(mark).empty() || !stands(mark)) return found;
     for (const Withheld& withheld : declared(mark))
       for (const WantedState& state : wanted_.all) {
@@ -257,7 +260,7 @@ class RefusalSearch {
   WantedStates wanted_;
   /// By layer and mark.
   std::vector<std::vector<std::vector<Withheld>>> declared_;
-  SimTime last_step_{}, waits_from_{};
+  SimTime last_step_ = kStart, waits_from_ = kStart;
 };
 
 }  // namespace

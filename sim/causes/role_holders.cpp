@@ -2,9 +2,11 @@
 
 #include <algorithm>
 
+#include "sim/base/invariant.hpp"
 #include "sim/node/withheld.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::causes {
 namespace {
@@ -60,6 +62,7 @@ UserText RoleHolders::listed(const NodeSet& nodes) const {
 /// The nodes whose protocol can refuse the state to these nodes. If each decides for the node on its own
 /// host, only those on the hosts of `nodes` count.
 NodeSet RoleHolders::deciders_of(const std::string& state, const NodeSet& nodes) const {
+  INVARIANT(!nodes.empty(), "a wanted state has a node");
   const std::vector<std::string>& hosts = blueprint_.host_of;
   const auto is_beside = [&](NodeId node) {
     return !hosts.empty() && !hosts[node.index()].empty() && std::ranges::any_of(nodes, [&](NodeId other) {

@@ -31,7 +31,7 @@ Change change_for(const facts::Comparison& comparison) {
 }
 
 struct Period {
-  SimTime from{}, until{};
+  SimTime from = kStart, until = kStart;
   bool has_ended = false;
 };
 

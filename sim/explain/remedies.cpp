@@ -13,6 +13,7 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/base/invariant.hpp"
 #include "sim/causes/state_paths.hpp"
 #include "sim/node/setting.hpp"
 #include "sim/report/ending_text.hpp"
@@ -291,6 +292,7 @@ bool RemedySearch::awaits() const {
 }
 
 bool RemedySearch::judge_check(Ladder& ladder) {
+  INVARIANT(trying_.holds && !ladder.result, "a change is checked after it has held, and before it is kept");
   const Simulation& run = playing_->simulation();
   const auto is_known = [&](const std::string& harm) { return std::ranges::count(known_harms_, harm) != 0; };
   const Judgement& judgement = run.judge().judgements()[expectation_];

@@ -6,6 +6,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/explain/remedies.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {

@@ -40,7 +40,7 @@ constexpr Text kJudged[] = {{"the expectation fails", "la expectativa deja de cu
 /// The first sentence without its faults.
 struct Clause {
   UserText text{};
-  SimTime time{};
+  SimTime time = kStart;
   /// The mark whose rule it gives.
   std::uint32_t quoted = SentMessage::kNoMark;
   /// It needs no fault in front.
