@@ -89,6 +89,8 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
                                  "one-mistake-before-a-cut 1", "shop 1"};
   // A changed setting enters the answer only after the run without it.
   known.insert("cookie 5");
+  // The refusal names the dead EPMD, and not the step that started the node that is refused.
+  known.insert("name-twice 5");
   // The path shows the cut that made two writes concurrent. The later write would win without it too.
   known.insert("shopping-list 4 fails alike without cut");
   std::set<std::string> expected;
