@@ -254,10 +254,8 @@ void add_program_history(Explanation& answer, const std::vector<TimedLine>& hist
   constexpr Text kHowToLink{
       "netsplit cannot look inside your handlers. Mark each decision. If one follows from a timeout, call `missing` first.",
       "netsplit no ve el interior de sus manejadores. Marque cada decisión. Si se debe a un plazo vencido, llame antes a `missing`."};
-  const std::size_t first = answer.lines.size();
   if (!history.empty()) answer.lines.push_back({PartKind::text, say(kHistory), true});
   add_events(answer, history, blueprint);
-  if (answer.analysis.gaps.empty()) make_minor(answer, first);
   if (!answer.analysis.gaps.empty()) answer.lines.push_back({PartKind::text, say(kHowToLink), true});
 }
 

@@ -147,6 +147,12 @@ std::vector<causes::Analysis::Event> events_with_others(const WhyChain& chain, c
   return events;
 }
 
+/// A time that only lasts until a fault ends does not show what the work waited for.
+bool waits_for_resource(const Explanation& answer, const causes::DividedTime& time) {
+  return answer.analysis.bottleneck && !answer.analysis.reason.empty() &&
+         std::ranges::max_element(time.parts, {}, &causes::DurationPart::time)->layer == kNoLayer;
+}
+
 void find_answer(Explanation& answer, const AnswerParts& parts, const Simulation& simulation,
                  const Story& story) {
   const Blueprint& blueprint = simulation.blueprint();
@@ -160,7 +166,10 @@ void find_answer(Explanation& answer, const AnswerParts& parts, const Simulation
     for (const WhyStep& step : chain.steps) add_fault(shown, step.fault);
   StepChooser chooser(simulation, story, shown);
   Clause clause;
-  if (parts.time && chain.start != WhyChain::Start::refusal) {
+  if (parts.time && chain.start != WhyChain::Start::refusal && !waits_for_resource(answer, *parts.time)) {
+    if (!analysis.reason.empty() && analysis.groups.front().size.empty())
+      answer.lines.push_back(
+          {.text = say(kFirstSentence, analysis.reason), .begins_paragraph = true, .is_minor = true});
     clause = clause_of_time(*parts.time, story, blueprint);
     // "After «cut», it took 5 s" must count from that fault.
     const Duration near = (parts.time->until - parts.time->from) / 10;
