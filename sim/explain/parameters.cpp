@@ -6,6 +6,7 @@
 #include <limits>
 #include <set>
 
+#include "sim/base/invariant.hpp"
 #include "sim/report/warnings/model_check.hpp"
 #include "sim/run/simulation.hpp"
 
@@ -22,6 +23,13 @@ LayerParameter::LayerParameter(const Blueprint& blueprint, LayerId layer, std::s
   if (number_ && number_->field->type != FieldType::integer && number_->field->type != FieldType::duration &&
       number_->field->type != FieldType::bytes)
     number_.reset();
+}
+
+const FieldInfo& LayerParameter::field() const {
+  const std::vector<FieldInfo>& fields = entry_->protocol->parameters;
+  const auto found = std::ranges::find(fields, name_.substr(0, name_.find('.')), &FieldInfo::name);
+  INVARIANT(found != fields.end(), "the protocol declares the parameter");
+  return *found;
 }
 
 void LayerParameter::widen(const Blueprint& blueprint) {
@@ -54,6 +62,7 @@ std::vector<ParameterChange> LayerParameter::alternatives() const {
   if (field == fields.end()) return {};
   std::vector<ParameterChange> all;
   const auto add = [&](FieldValue other, const std::string& text) {
+    if (text == field->unsafe_value) return;
     all.push_back(
         {layers_, {static_cast<std::size_t>(field - fields.begin()), std::move(other)}, setting(), text});
   };
@@ -76,6 +85,7 @@ std::vector<ParameterChange> LayerParameter::alternatives() const {
 std::vector<LayerParameter> parameters_of(const Blueprint& blueprint, LayerId layer) {
   std::vector<LayerParameter> all;
   for (const FieldInfo& field : blueprint.protocols[layer.index()]->parameters) {
+    if (field.tunable == Tunable::never) continue;
     all.emplace_back(blueprint, layer, field.name);
     std::set<std::string> inner;
     for (const ChoiceInfo& choice : field.choices)

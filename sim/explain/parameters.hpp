@@ -29,6 +29,8 @@ class LayerParameter {
 
   /// "server.workers"
   std::string setting() const { return entry_->name + "." + name_; }
+  /// For the number of an alternative, this is the choice. Requires a declared name.
+  const FieldInfo& field() const;
   /// Empty unless it is a count, a size or a time.
   const std::optional<causes::SettingValue>& number() const { return number_; }
   /// From now on, changes also apply to the other groups that have this layer and this number.
@@ -36,7 +38,7 @@ class LayerParameter {
 
   /// Returns nothing if the number is out of range, or is the present one.
   std::optional<ParameterChange> with_number(std::int64_t number) const;
-  /// The other values of a flag, a word or a choice, in the order of their declaration.
+  /// The other values of a flag, a word or a choice, in the order of their declaration. None is unsafe.
   std::vector<ParameterChange> alternatives() const;
 
  private:
@@ -48,7 +50,8 @@ class LayerParameter {
   std::optional<causes::SettingValue> number_;
 };
 
-/// All parameters of the layer, with the numbers of the chosen alternatives. They are widened.
+/// The parameters of the layer that are not given, with the numbers of the chosen alternatives. They are
+/// widened.
 std::vector<LayerParameter> parameters_of(const Blueprint& blueprint, LayerId layer);
 
 /// Returns null if the change makes the scenario invalid, or adds a warning about its model.

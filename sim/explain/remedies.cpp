@@ -159,8 +159,9 @@ void RemedySearch::vary(const causes::Analysis& analysis, const Story& story,
   for (const LayerId layer : with_other_layers(on_paths, analysis, blueprint)) {
     if (std::ranges::count(on_paths, layer) == 0)
       first_off_path_ = std::min(first_off_path_, ladders_.size());
-    if (is_client(layer, blueprint) || !seen.insert(layer).second) continue;
+    if (!seen.insert(layer).second) continue;
     for (const LayerParameter& parameter : parameters_of(blueprint, layer)) {
+      if (is_client(layer, blueprint) && parameter.field().tunable != Tunable::always) continue;
       const auto moves_it = [&](const Ladder& ladder) {
         const auto& change = ladder.rungs.front().change;
         return change && change->setting == parameter.setting() &&
@@ -172,10 +173,8 @@ void RemedySearch::vary(const causes::Analysis& analysis, const Story& story,
       if (others.size() > kMostAlternatives) others.clear();
       for (const ParameterChange& other : others) {
         const auto* const flag = std::get_if<bool>(&other.entry.second);
-        const FieldInfo& field = blueprint.protocols[layer.index()]->parameters[other.entry.first];
-        if (flag != nullptr && !*flag && field.protects_data) continue;
         // Other words may describe the application. Turning a feature off is the largest change.
-        if (flag != nullptr || field.is_compared)
+        if (flag != nullptr || parameter.field().is_compared)
           ladders_.push_back({{{flag == nullptr || *flag ? kFactorOfWord : kFactorOfOff, other}}});
       }
       // A time of 0 may stand for the one that the layer waited.

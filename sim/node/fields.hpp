@@ -57,6 +57,9 @@ enum class FieldType {
 /// What a protocol does with the nodes that a field names. The check of a model warns if they do not fit.
 enum class NodeUse : std::uint8_t { any, target, next_hop, peer, filter };
 
+/// Whether `why` may change a parameter in a remedy. By default it may, unless the protocol makes the load.
+enum class Tunable : std::uint8_t { by_default, never, always };
+
 struct FieldInfo;
 struct ChosenValue;
 struct ListedValue;
@@ -141,8 +144,10 @@ struct FieldInfo {
   /// See FieldRefinement::compared().
   bool is_compared = false;
   std::string_view compared_values;
-  /// See FieldRefinement::protects_data().
-  bool protects_data = false;
+  /// See FieldRefinement::given() and tunable().
+  Tunable tunable = Tunable::by_default;
+  /// See FieldRefinement::unsafe().
+  std::string_view unsafe_value;
 
   /// Its `compared_values`, or else its words, its choices, or "true" and "false". May be empty.
   std::vector<std::string> values_to_compare() const;
@@ -209,8 +214,12 @@ class FieldRefinement {
   FieldRefinement& compared(std::string_view values = {}) {
     return info_->is_compared = true, info_->compared_values = values, *this;
   }
-  /// Without this flag, a restart erases data. `why` never advises to turn it off.
-  FieldRefinement& protects_data() { return info_->protects_data = true, *this; }
+  /// This value of a flag, a word or a choice gives up a guarantee. `why` never advises it.
+  FieldRefinement& unsafe(std::string_view value) { return info_->unsafe_value = value, *this; }
+  /// The parameter describes the world or the size of the system. No remedy of `why` changes it.
+  FieldRefinement& given() { return info_->tunable = Tunable::never, *this; }
+  /// A client's parameter that does not describe its load, such as its retries. A remedy may change it.
+  FieldRefinement& tunable() { return info_->tunable = Tunable::always, *this; }
   FieldRefinement& on_means(Duration time) { return info_->if_on = time, *this; }
   FieldRefinement& off_means(Duration time) { return info_->if_off = time, *this; }
   /// A time in place of the choice is the first field of this alternative.

@@ -50,9 +50,9 @@ void Autoscaler::Config::fields(Fields<Config>& f) {
      "nodos que pueden ejecutar uno de sus pods; por defecto, todos los que tienen un pod en su pila"})
       .sends_to(pods::Port::name);
   f("replicas", &Config::replicas,
-    {"pods already running at the start; 0: min-replicas",
-     "pods ya en marcha al principio; 0: min-replicas"});
-  f("min-replicas", &Config::min_replicas, {"minimum number of pods", "mínimo de pods"}).at_least(1);
+    {"pods already running at the start; 0: min-replicas", "pods ya en marcha al principio; 0: min-replicas"})
+      .given();
+  f("min-replicas", &Config::min_replicas, {"minimum number of pods", "mínimo de pods"}).at_least(1).given();
   f("max-replicas", &Config::max_replicas, {"maximum number of pods", "máximo de pods"})
       .at_least(1)
       .required();

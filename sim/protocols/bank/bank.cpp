@@ -29,7 +29,8 @@ void Bank::Config::fields(Fields<Config>& f) {
           "como un solo cambio en un agregado con todas las cuentas"});
   f("accounts", &Config::accounts, {"accounts, numbered from 0", "cuentas, numeradas desde 0"})
       .at_least(2)
-      .at_most(10'000'000);
+      .at_most(10'000'000)
+      .given();
   f("opening", &Config::opening, {"opening balance of each account", "saldo inicial de cada cuenta"})
       .at_least(0)
       .at_most(kMostMoved.micro_usd);
@@ -45,7 +46,7 @@ void Bank::Config::fields(Fields<Config>& f) {
   f("persistent", &Config::persistent,
     {"entities store their events in the journal; otherwise they lose their state when they stop",
      "las entidades guardan sus eventos en el diario; si no, pierden su estado al detenerse"})
-      .protects_data();
+      .unsafe("false");
   f("snapshot-every", &Config::snapshot_every,
     {"events between two snapshots of an entity; 0: no snapshots",
      "eventos entre dos instantáneas de una entidad; 0: sin instantáneas"});

@@ -48,7 +48,8 @@ void BankClient::Config::fields(Fields<Config>& f) {
       .awaits_answer();
   f("retries", &Config::retries,
     {"the client retries a transfer, with the same number, until it gets an answer",
-     "el cliente reintenta una transferencia, con el mismo número, hasta obtener respuesta"});
+     "el cliente reintenta una transferencia, con el mismo número, hasta obtener respuesta"})
+      .tunable();
 }
 
 void BankClient::on_start(Ctx& ctx) {

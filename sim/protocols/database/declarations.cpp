@@ -55,7 +55,8 @@ void Database::Config::fields(Fields<Config>& f) {
       .at_least(std::chrono::milliseconds{1});
   f("replay", &Config::replay,
     {"time that recovery needs for each commit", "tiempo que necesita la recuperación por transacción"})
-      .at_most(std::chrono::seconds{1});
+      .at_most(std::chrono::seconds{1})
+      .given();
   f("tcp-keepalives-idle", &Config::tcp_keepalives_idle,
     {"silence after which the database tests a connection, and so finds a client whose host has crashed",
      "silencio tras el que la base de datos comprueba una conexión, y así descubre a un cliente cuya máquina ha caído"})

@@ -50,7 +50,8 @@ void StatefulSet::fields(Fields<StatefulSet>& f) {
 
 void ControllerSettings::fields(Fields<ControllerSettings>& f) {
   f("replicas", &ControllerSettings::replicas, {"pods that should run", "pods que debe haber en marcha"})
-      .at_most(1000);
+      .at_most(1000)
+      .given();
   f("pods", &ControllerSettings::pods,
     {"nodes that can run one of its pods; default: all nodes with a pod in their stack",
      "nodos que pueden ejecutar uno de sus pods; por defecto, todos los que tienen un pod en su pila"})
@@ -73,10 +74,12 @@ void ControllerSettings::fields(Fields<ControllerSettings>& f) {
       .synonyms("toleration-seconds");
   f("endpoints-lag", &ControllerSettings::endpoints_lag,
     {"time until balancers learn that a pod is ready or gone",
-     "tiempo hasta que los balanceadores saben que un pod está listo o ya no está"});
+     "tiempo hasta que los balanceadores saben que un pod está listo o ya no está"})
+      .given();
   f("new-addresses", &ControllerSettings::new_addresses,
     {"a new pod prefers a node that has had no pod, so its address is new",
-     "un pod nuevo prefiere un nodo que no haya tenido ninguno, así que su dirección es nueva"});
+     "un pod nuevo prefiere un nodo que no haya tenido ninguno, así que su dirección es nueva"})
+      .given();
 }
 
 void Rollout::fields(Fields<Rollout>& f) {

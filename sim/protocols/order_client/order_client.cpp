@@ -75,13 +75,15 @@ void OrderClient::Config::fields(Fields<Config>& f) {
          {"when orders start: at random times or at regular intervals",
           "cuándo empiezan los pedidos: en instantes aleatorios o a intervalos regulares"});
   f("orders", &Config::orders,
-    {"total number of orders; 0: no limit", "número total de pedidos; 0: sin límite"});
+    {"total number of orders; 0: no limit", "número total de pedidos; 0: sin límite"})
+      .given();
   f("price", &Config::price, {"the price of an order", "el precio de un pedido"})
       .at_least(0)
       .at_most(kHighestPrice);
   f("items", &Config::items,
     {"items looked up before each order", "artículos que consulta antes de cada pedido"})
-      .at_most(10'000);
+      .at_most(10'000)
+      .given();
   f("batch", &Config::batch,
     {"looks up all items at once, not one after the other",
      "consulta todos los artículos a la vez, no uno tras otro"});

@@ -34,7 +34,8 @@ void Patroni::Config::fields(Fields<Config>& f) {
      "no se promueve una réplica a la que le falte más registro que esto"});
   f("wal-per-write", &Config::wal_per_write,
     {"the log that one write of a client stands for", "el registro que ocupa una escritura de un cliente"})
-      .at_least(1);
+      .at_least(1)
+      .given();
   f("synchronous-mode", &Config::synchronous_mode,
     {"writes wait for a named replica, and only that replica may be promoted",
      "las escrituras esperan a una réplica designada, y solo esa puede promoverse"})
@@ -64,7 +65,8 @@ void Patroni::Config::fields(Fields<Config>& f) {
      "false: las escrituras no esperan a ninguna réplica, como con synchronous_commit en local u off"});
   f("adjusts-timers", &Config::adjusts_timers,
     {"the agent corrects timers that break Patroni's rule, as since version 3.2",
-     "el agente corrige los plazos que incumplen la regla de Patroni, como desde la versión 3.2"});
+     "el agente corrige los plazos que incumplen la regla de Patroni, como desde la versión 3.2"})
+      .given();
 }
 
 /// Source: config.py, _validate_and_adjust_timeouts.

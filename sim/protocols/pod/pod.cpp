@@ -34,7 +34,8 @@ constexpr Text kRequestsCut{
 void Pod::Config::fields(Fields<Config>& f) {
   f("start-up", &Config::start_up,
     {"time that the process needs to start; probes fail meanwhile",
-     "tiempo que tarda en arrancar el proceso; mientras tanto, las comprobaciones fallan"});
+     "tiempo que tarda en arrancar el proceso; mientras tanto, las comprobaciones fallan"})
+      .given();
   f("termination-grace-period", &Config::termination_grace_period,
     {"time from the deletion of a pod until SIGKILL", "tiempo desde que se elimina un pod hasta SIGKILL"});
   f("liveness-probe", &Config::liveness_probe,
@@ -48,7 +49,8 @@ void Pod::Config::fields(Fields<Config>& f) {
      "las demás comprobaciones esperan a que esta vaya bien; el contenedor que no la supera se reinicia"});
   f("image-pull", &Config::image_pull,
     {"time from the order to create the pod until its container starts",
-     "tiempo desde la orden de crear el pod hasta que arranca su contenedor"});
+     "tiempo desde la orden de crear el pod hasta que arranca su contenedor"})
+      .given();
   f("pre-stop", &Config::pre_stop,
     {"time that the preStop hook waits before SIGTERM; a part of the grace period",
      "tiempo que espera el preStop antes de SIGTERM; forma parte del periodo de gracia"});

@@ -15,16 +15,17 @@ static_assert(Protocol<PrimaryBackup>);
 void PrimaryBackup::Config::fields(Fields<Config>& f) {
   static constexpr std::string_view kReplications[] = {"sync", "async"};
   f.word(
-      "replication", &Config::replication, kReplications,
-      {"when a write is acknowledged: once every unsuspected backup has it, or immediately",
-       "cuándo se confirma una escritura: cuando la tienen todas las réplicas de respaldo no sospechosas, o de inmediato"});
+       "replication", &Config::replication, kReplications,
+       {"when a write is acknowledged: once every unsuspected backup has it, or immediately",
+        "cuándo se confirma una escritura: cuando la tienen todas las réplicas de respaldo no sospechosas, o de inmediato"})
+      .unsafe("async");
   f("announce-every", &Config::announce_every,
     {"how often the primary announces its role to all replicas",
      "cada cuánto anuncia el primario su papel a todas las réplicas"})
       .at_least(std::chrono::milliseconds{1});
   f("durable", &Config::durable,
     {"the log survives a crash", "el registro de escrituras sobrevive a una caída"})
-      .protects_data();
+      .unsafe("false");
 }
 
 PrimaryBackup::PrimaryBackup(const Config& config, const Durable& saved) : durable(saved) {

@@ -34,7 +34,8 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
   f("replication", &Config::replication,
     {"when a write is acknowledged to the client", "cuándo se confirma una escritura al cliente"})
       .synonyms("mode")
-      .compared();
+      .compared()
+      .unsafe("async");
   f("flush-delay", &Config::flush_delay,
     {"maximum delay from the acknowledgement of a write until it is on the primary's disk; 0s: it is "
      "on disk first",
@@ -77,15 +78,17 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
      "si un nodo descarta las escrituras que no tiene su nuevo primario; si no, las conserva y no "
      "sigue a ese primario"});
   f("start-time", &Config::start_time,
-    {"time that a stopped server needs to start", "tiempo que tarda en arrancar un servidor parado"});
+    {"time that a stopped server needs to start", "tiempo que tarda en arrancar un servidor parado"})
+      .given();
   static constexpr std::string_view kEngines[] = {"sql", "redis"};
   f.word(
-      "engine", &Config::engine, kEngines,
-      {"with redis, replicas report every second and copy even an empty primary, and semi-sync means WAIT",
-       "con redis, las réplicas informan cada segundo y copian incluso un primario vacío, y semi-sync equivale a WAIT"});
+       "engine", &Config::engine, kEngines,
+       {"with redis, replicas report every second and copy even an empty primary, and semi-sync means WAIT",
+        "con redis, las réplicas informan cada segundo y copian incluso un primario vacío, y semi-sync equivale a WAIT"})
+      .given();
   f("appendonly", &Config::appendonly,
     {"whether the data survives a restart", "si los datos sobreviven a un reinicio"})
-      .protects_data();
+      .unsafe("false");
   f("min-replicas-to-write", &Config::min_replicas_to_write,
     {"the primary refuses writes unless so many replicas answer",
      "el primario rechaza las escrituras si no responden tantas réplicas"});

@@ -142,7 +142,8 @@ void Raft::Config::fields(Fields<Config>& f) {
       .compared();
   f("check-quorum", &Config::checks_quorum,
     {"a leader without a majority steps down, and a server that hears a leader ignores candidates",
-     "un líder sin mayoría deja de serlo, y un servidor que oye a un líder ignora a los candidatos"});
+     "un líder sin mayoría deja de serlo, y un servidor que oye a un líder ignora a los candidatos"})
+      .unsafe("false");
   f.word("reads", &Config::reads, kReads,
          {"index: a majority confirms each read; lease: the leader answers at once",
           "index: una mayoría confirma cada lectura; lease: el líder responde de inmediato"});

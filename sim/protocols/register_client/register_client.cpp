@@ -48,7 +48,7 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
       .synonyms("timeout")
       .at_least(std::chrono::microseconds{1})
       .awaits_answer();
-  f("retries", &Config::retries, {"maximum number of retries", "número máximo de reintentos"});
+  f("retries", &Config::retries, {"maximum number of retries", "número máximo de reintentos"}).tunable();
   f("keys", &Config::keys, {"registers in use, numbered from 0", "registros en uso, numerados desde 0"})
       .at_least(1);
   f("servers", &Config::servers,

@@ -127,7 +127,7 @@ void ReplicatedData::Config::fields(Fields<Config>& f) {
       .filters_peers();
   f("durable", &Config::durable,
     {"whether the values survive a crash", "si los valores sobreviven a una caída"})
-      .protects_data();
+      .unsafe("false");
 }
 
 std::vector<UserText> ReplicatedData::refuse(const Config& config, const Surroundings& around) {

@@ -128,7 +128,7 @@ void Settings::fields(Fields<Settings>& f) {
   f("durable", &Settings::durable,
     {"whether the names of remembered entities survive when all nodes restart",
      "si los nombres de las entidades recordadas sobreviven cuando se reinician todos los nodos"})
-      .protects_data();
+      .unsafe("false");
   f("prefer-oldest", &Settings::prefer_oldest,
     {"whether the coordinator's table and those names are read and written on the oldest members first",
      "si la tabla del coordinador y esos nombres se leen y escriben primero en los miembros más antiguos"});

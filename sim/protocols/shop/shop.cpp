@@ -22,10 +22,12 @@ void Shop::Config::fields(Fields<Config>& f) {
       {"while a node of the shop is unreachable: sell nothing, or keep selling from the local copy",
        "mientras un nodo de la tienda es inalcanzable: no vender nada, o seguir vendiendo con la copia local"});
   f("items", &Config::items, {"items in the catalogue, one of each", "artículos del catálogo, uno de cada"})
-      .at_least(1);
+      .at_least(1)
+      .given();
   f("sellers", &Config::sellers,
     {"accounts that the items belong to", "cuentas a las que pertenecen los artículos"})
-      .at_least(1);
+      .at_least(1)
+      .given();
   f("price", &Config::price, {"what an item costs", "cuánto cuesta un artículo"})
       .at_least(0)
       .at_most(kHighestPrice);
