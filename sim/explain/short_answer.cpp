@@ -20,14 +20,14 @@ constexpr Text kFirstSentence{"Reason: {}.", "Motivo: {}."};
 constexpr Text kDuringFault{"during {0}, {1}", "durante {0}, {1}"},
     kAfterFaults{"after {0}, {1}", "tras {0}, {1}"};
 constexpr Text kTwoFaults{"{0} and {1}", "{0} y {1}"};
-constexpr Text kMostOfWait{"it took {0}, and {1} of that passed {2}",
-                           "tardó {0}, y {1} de ese tiempo pasaron {2}"};
-constexpr Text kWholeWait{"it took {0} {2}", "pasaron {0} {2}"};
-constexpr Text kMostOfState{"{3} lasted {0}, and {1} of that passed {2}",
-                            "{3} duró {0}, y {1} de ese tiempo pasaron {2}"};
-constexpr Text kWholeState{"{3} lasted {0}, {2}", "{3} duró {0}, {2}"};
-constexpr Text kWaitForRefusal{"it took {0}, because {1}", "tardó {0}, porque {1}"};
-constexpr Text kStateForRefusal{"{2} lasted {0}, because {1}", "{2} duró {0}, porque {1}"};
+constexpr Text kMostOfWait{"it takes {0}, and {1} of that passes {2}",
+                           "tarda {0}, y {1} de ese tiempo pasan {2}"};
+constexpr Text kWholeWait{"it takes {0} {2}", "pasan {0} {2}"};
+constexpr Text kMostOfState{"{3} lasts {0}, and {1} of that passes {2}",
+                            "{3} dura {0}, y {1} de ese tiempo pasan {2}"};
+constexpr Text kWholeState{"{3} lasts {0}, {2}", "{3} dura {0}, {2}"};
+constexpr Text kWaitForRefusal{"it takes {0}, because {1}", "tarda {0}, porque {1}"};
+constexpr Text kStateForRefusal{"{2} lasts {0}, because {1}", "{2} dura {0}, porque {1}"};
 constexpr Text kNextLargest{"The next largest part is {0}: {1}.", "La siguiente parte es de {0}: {1}."};
 constexpr Text kDetailsTitle{"Details", "Detalles"};
 /// By ExpectationSpec::Mode.
