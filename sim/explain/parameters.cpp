@@ -85,7 +85,6 @@ std::vector<ParameterChange> LayerParameter::alternatives() const {
 std::vector<LayerParameter> parameters_of(const Blueprint& blueprint, LayerId layer) {
   std::vector<LayerParameter> all;
   for (const FieldInfo& field : blueprint.protocols[layer.index()]->parameters) {
-    if (field.tunable == Tunable::never) continue;
     all.emplace_back(blueprint, layer, field.name);
     std::set<std::string> inner;
     for (const ChoiceInfo& choice : field.choices)
@@ -117,7 +116,7 @@ std::vector<ParameterChange> permitted_changes(const Blueprint& blueprint, const
   for (const std::int64_t factor : {2, 4, 8})
     for (const LayerParameter& other : others) {
       const std::int64_t number = other.number() ? other.number()->number : 0;
-      if (number == 0 || other.setting() == change.setting ||
+      if (number == 0 || other.field().tunable == Tunable::never || other.setting() == change.setting ||
           number > std::numeric_limits<std::int64_t>::max() / factor)
         continue;
       for (const auto& second :

@@ -50,7 +50,7 @@ class LayerParameter {
   std::optional<causes::SettingValue> number_;
 };
 
-/// The parameters of the layer that are not given, with the numbers of the chosen alternatives. They are
+/// All parameters of the layer, with the numbers of the chosen alternatives. They are
 /// widened.
 std::vector<LayerParameter> parameters_of(const Blueprint& blueprint, LayerId layer);
 

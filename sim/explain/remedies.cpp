@@ -15,9 +15,11 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/causes/state_paths.hpp"
+#include "sim/explain/remedy_price.hpp"
 #include "sim/node/setting.hpp"
 #include "sim/report/ending_text.hpp"
 #include "sim/run/setup/field_text.hpp"
+#include "sim/scenario/json.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit {
@@ -152,7 +154,9 @@ void RemedySearch::vary(const causes::Analysis& analysis, const Story& story,
                         const std::vector<LayerId>& waited) {
   const Blueprint& blueprint = simulation_.blueprint();
   if (simulation_.judge().judgements()[expectation_].verdict != Verdict::failed) return;
-  for (const ToldMark& mark : story.marks()) refusal_.note({mark.layer, mark.index}, blueprint);
+  LastRefusal refusal;
+  for (const ToldMark& mark : story.marks()) refusal.note({mark.layer, mark.index}, blueprint);
+  refusal_ = refusal.name();
   std::vector<LayerId> on_paths = layers_on_paths(analysis, simulation_, story, expectation_);
   on_paths.insert(on_paths.begin(), waited.begin(), waited.end());
   std::set<LayerId> seen;
@@ -161,7 +165,8 @@ void RemedySearch::vary(const causes::Analysis& analysis, const Story& story,
       first_off_path_ = std::min(first_off_path_, ladders_.size());
     if (!seen.insert(layer).second) continue;
     for (const LayerParameter& parameter : parameters_of(blueprint, layer)) {
-      if (is_client(layer, blueprint) && parameter.field().tunable != Tunable::always) continue;
+      const Tunable tunable = parameter.field().tunable;
+      if (tunable == Tunable::never || (is_client(layer, blueprint) && tunable != Tunable::always)) continue;
       const auto moves_it = [&](const Ladder& ladder) {
         const auto& change = ladder.rungs.front().change;
         return change && change->setting == parameter.setting() &&
@@ -196,17 +201,19 @@ double RemedySearch::share() const {
 bool RemedySearch::describe_change(const Ladder& ladder) {
   const Blueprint& blueprint = simulation_.blueprint();
   const auto& [factor, change, delay] = ladder.rungs[ladder.rung];
-  changes_.clear();
+  INVARIANT(attempt_.checks.empty(), "an attempt begins after the checks of the last one");
+  attempt_.changes.clear();
   if (change) {
-    changes_ = permitted_changes(blueprint, *change);
-    if (changes_.empty()) return false;
-    trying_ = {change->setting, "", change->value};
+    attempt_.changes = permitted_changes(blueprint, *change);
+    if (attempt_.changes.empty()) return false;
+    attempt_.remedy = {change->setting, "", change->value};
     for (const LayerId layer : change->layers)
-      trying_.on += (trying_.on.empty() ? "" : ", ") +
-                    blueprint.scenario.groups[blueprint.wiring->layers[layer.index()].group.index()].name;
-    for (const ParameterChange& one : changes_)
-      for (std::string& set : sets_of(one, blueprint)) trying_.sets.push_back(std::move(set));
-    trying_.says = say(kWithSetting, set_flags(trying_));
+      attempt_.remedy.on +=
+          (attempt_.remedy.on.empty() ? "" : ", ") +
+          blueprint.scenario.groups[blueprint.wiring->layers[layer.index()].group.index()].name;
+    for (const ParameterChange& one : attempt_.changes)
+      for (std::string& set : sets_of(one, blueprint)) attempt_.remedy.sets.push_back(std::move(set));
+    attempt_.remedy.says = say(kWithSetting, set_flags(attempt_.remedy));
     return true;
   }
   const Lever& lever = *ladder.lever;
@@ -219,26 +226,28 @@ bool RemedySearch::describe_change(const Ladder& ladder) {
   };
   std::string keys;
   if (lever.kind == Lever::Kind::speed) {
-    lever_step_ = {.verb = verbs::Slow{.factor = verbs::Slow{}.factor / factor}};
-    trying_ = {"speed", blueprint.scenario.groups[blueprint.group_of[node.index()].index()].name,
-               fmt::to_string(factor)};
-    trying_.says = say(kWithSpeed, trying_.on, factor);
-    keys = fmt::format(R"("slow":"{}","factor":{})", trying_.on, 1 / static_cast<double>(factor));
+    attempt_.lever_step = {.verb = verbs::Slow{.factor = verbs::Slow{}.factor / factor}};
+    attempt_.remedy = {"speed", blueprint.scenario.groups[blueprint.group_of[node.index()].index()].name,
+                       fmt::to_string(factor)};
+    attempt_.remedy.says = say(kWithSpeed, attempt_.remedy.on, factor);
+    keys = fmt::format(R"("slow":{},"factor":{})", json_quoted(attempt_.remedy.on),
+                       1 / static_cast<double>(factor));
   } else {
     const NodeId peer = lever.peers.front();
     const Bandwidth wider{
         blueprint.links->line(blueprint.links->number_of(node, peer)).link.bandwidth.bits_per_second *
         factor};
     if (wider.bits_per_second == 0) return false;
-    lever_step_ = {.verb = verbs::Degrade{.change = {.bandwidth = wider}}};
-    trying_ = {"bandwidth", blueprint.node_name(node) + " -> " + blueprint.node_name(peer), in_bits(wider)};
-    trying_.says = say(kWithBandwidth, trying_.value, trying_.on);
-    keys = fmt::format(R"("degrade":"{} -> {}","bandwidth":"{}")", names(lever.nodes), names(lever.peers),
-                       trying_.value);
+    attempt_.lever_step = {.verb = verbs::Degrade{.change = {.bandwidth = wider}}};
+    attempt_.remedy = {"bandwidth", blueprint.node_name(node) + " -> " + blueprint.node_name(peer),
+                       in_bits(wider)};
+    attempt_.remedy.says = say(kWithBandwidth, attempt_.remedy.value, attempt_.remedy.on);
+    keys = fmt::format(R"("degrade":{},"bandwidth":"{}")",
+                       json_quoted(names(lever.nodes) + " -> " + names(lever.peers)), attempt_.remedy.value);
   }
   const std::string step = fmt::format(R"({{"at":"0s",{}}})", keys);
-  trying_.sets = {blueprint.scenario.timeline.empty() ? fmt::format("/timeline=[{}]", step)
-                                                      : "/timeline/-=" + step};
+  attempt_.remedy.sets = {blueprint.scenario.timeline.empty() ? fmt::format("/timeline=[{}]", step)
+                                                              : "/timeline/-=" + step};
   return true;
 }
 
@@ -253,6 +262,9 @@ std::vector<RemedySearch::Check> RemedySearch::checks_of(const Ladder& ladder) c
   Duration round = std::chrono::seconds{10};
   while (round > Duration{0} && 2 * round > first_ - kStart) round /= 10;
   if (first_ != kForever) checks.push_back({blueprint.seed, round});
+  // Another seed moves a step that has a random time.
+  for (std::size_t i = 0; i < checks.size() && has_random_times(blueprint.scenario); ++i)
+    checks[i] = {blueprint.seed + i + 2};
   // Any change moves random events, so one of many changes may hold by chance.
   if (!ladder.lever || longer > Duration{0})
     checks.push_back({blueprint.seed + (ladder.lever ? 0 : 1), Duration{0}, longer});
@@ -261,27 +273,24 @@ std::vector<RemedySearch::Check> RemedySearch::checks_of(const Ladder& ladder) c
 
 bool RemedySearch::begin_run(const Ladder& ladder) {
   const Blueprint& blueprint = simulation_.blueprint();
-  const bool is_check = !checks_.empty();
+  const bool is_check = !attempt_.checks.empty();
   const std::uint64_t left =
       ladder.lever || is_check ? events_left_ : std::min(events_left_, events_to_vary_);
   if (left <= simulation_.counters().events || (!is_check && !describe_change(ladder))) return false;
-  const Check check = is_check ? checks_.back() : Check{blueprint.seed};
-  std::optional<Scenario> moved =
-      check.shift == Duration{0} ? std::nullopt : shifted(blueprint, first_, check.shift);
-  const std::uint64_t seed =
-      moved || check.shift == Duration{0} ? check.seed : check.seed + checks_.size() + 1;
-  Scenario scenario = moved ? std::move(*moved) : Scenario(blueprint.scenario);
+  const Check check = is_check ? attempt_.checks.back() : Check{blueprint.seed};
+  Scenario scenario =
+      check.shift == Duration{0} ? blueprint.scenario : shifted(blueprint, first_, check.shift);
   scenario.length += check.longer_by;
   if (is_check && awaits()) expect_at_end(scenario, expectation_);
-  auto changed = with_changes(std::move(scenario), changes_, blueprint, seed);
+  auto changed = with_changes(std::move(scenario), attempt_.changes, blueprint, check.seed);
   if (changed == nullptr) return false;
   playing_ = std::make_unique<RemedyRun>(std::move(changed), is_check ? kForever : first_);
   if (is_check && !ladder.lever) playing_->watch_refusals();
-  if (!changes_.empty()) return true;
+  if (!attempt_.changes.empty()) return true;
   const Lever& lever = *ladder.lever;
-  playing_->simulation().act(lever_step_, lever.kind == Lever::Kind::speed
-                                              ? ResolvedStep{.nodes = lever.nodes}
-                                              : ResolvedStep{.pairs = {{lever.nodes, lever.peers}}});
+  playing_->simulation().act(attempt_.lever_step, lever.kind == Lever::Kind::speed
+                                                      ? ResolvedStep{.nodes = lever.nodes}
+                                                      : ResolvedStep{.pairs = {{lever.nodes, lever.peers}}});
   return true;
 }
 
@@ -291,33 +300,36 @@ bool RemedySearch::awaits() const {
 }
 
 bool RemedySearch::judge_check(Ladder& ladder) {
-  INVARIANT(trying_.holds && !ladder.result, "a change is checked after it has held, and before it is kept");
+  INVARIANT(attempt_.remedy.holds && !ladder.result,
+            "a change is checked after it has held, and before it is kept");
   const Simulation& run = playing_->simulation();
-  const auto is_known = [&](const std::string& harm) { return std::ranges::count(known_harms_, harm) != 0; };
+  const auto is_known = [&](const std::string& harm) {
+    return std::ranges::count(attempt_.known_harms, harm) != 0;
+  };
   const Judgement& judgement = run.judge().judgements()[expectation_];
   // The state was still there when its time began, and is lost later.
   const bool only_postpones = awaits() && judgement.took() == Duration{0} &&
                               run.judge().judgements().back().verdict == Verdict::failed;
   // A manager that no longer fails over avoids the fault's harm, and all its use.
   const bool gives_up =
-      !playing_->last_refusal().name.empty() && playing_->last_refusal().name != refusal_.name;
+      !playing_->last_refusal().name().empty() && playing_->last_refusal().name() != refusal_;
   if (judgement.verdict == Verdict::failed || only_postpones || gives_up ||
       !std::ranges::all_of(harms_of(run), is_known)) {
-    checks_.clear();
+    attempt_.checks.clear();
     return ++ladder.rung < ladder.rungs.size();
   }
-  checks_.pop_back();
-  if (checks_.empty()) ladder.result = trying_;
-  return !checks_.empty();
+  attempt_.checks.pop_back();
+  if (attempt_.checks.empty()) ladder.result = attempt_.remedy;
+  return !attempt_.checks.empty();
 }
 
 bool RemedySearch::judge_run(Ladder& ladder) {
   const Simulation& run = playing_->simulation();
   const Judgement& judgement = run.judge().judgements()[expectation_];
   if (judgement.verdict == Verdict::not_reached) return false;
-  trying_.holds = judgement.verdict == Verdict::held;
+  attempt_.remedy.holds = judgement.verdict == Verdict::held;
   ladder.result.reset();
-  if (trying_.holds &&
+  if (attempt_.remedy.holds &&
       (stalls(simulation_, run, first_) || (!ladder.lever && avoids_the_test(simulation_, run))))
     return false;
   UserText reads;
@@ -325,28 +337,29 @@ bool RemedySearch::judge_run(Ladder& ladder) {
   if (judgement.witness && judgement.witness->event == kNoEvent && !judgement.witness->readings.empty())
     if (const Finding& first = judgement.witness->readings.front();
         first.value && first.value->type == ValueType::number) {
-      trying_.measured = first.value->number;
+      attempt_.remedy.measured = first.value->number;
       reads = say(kRemedyReads, first.text,
                   UserText{words_of(*first.value, run.blueprint(), Language::english),
                            words_of(*first.value, run.blueprint(), Language::spanish)});
     }
-  if (trying_.holds && awaits() && judgement.took() == Duration{0}) {
+  if (attempt_.remedy.holds && awaits() && judgement.took() == Duration{0}) {
     // A state that only stays, and helps no request, is the state in name only.
     const std::int64_t failed = ending_of(simulation_).requests.not_ok;
     if (failed > 0 && 10 * ending_of(run).requests.not_ok > 9 * failed) return false;
     reads = say(kHoldsAlready);
   }
-  trying_.says = say(trying_.holds ? kRemedyHolds : kRemedyFails, trying_.says, reads);
-  if (trying_.holds) {
+  attempt_.remedy.says =
+      say(attempt_.remedy.holds ? kRemedyHolds : kRemedyFails, attempt_.remedy.says, reads);
+  if (attempt_.remedy.holds) {
     const RemedyPrice price = price_of_change(simulation_, run, stated_);
-    trying_.price = price.says;
-    trying_.does_harm = price.does_harm;
-    known_harms_ = harms_of(run);
-    for (std::string& harm : harms_of(simulation_)) known_harms_.push_back(std::move(harm));
-    checks_ = checks_of(ladder);
+    attempt_.remedy.price = price.says;
+    attempt_.remedy.does_harm = price.does_harm;
+    attempt_.known_harms = harms_of(run);
+    for (std::string& harm : harms_of(simulation_)) attempt_.known_harms.push_back(std::move(harm));
+    attempt_.checks = checks_of(ladder);
   }
-  if (checks_.empty()) ladder.result = trying_;
-  return !checks_.empty() || (!trying_.holds && ++ladder.rung < ladder.rungs.size());
+  if (attempt_.checks.empty()) ladder.result = attempt_.remedy;
+  return !attempt_.checks.empty() || (!attempt_.remedy.holds && ++ladder.rung < ladder.rungs.size());
 }
 
 void RemedySearch::choose_remedies() {
@@ -404,10 +417,10 @@ bool RemedySearch::play(const std::function<bool()>& keep_going) {
                                                                                       : kEventsOfPrograms,
                             spent = std::max(least, run.counters().events);
         events_left_ -= std::min(events_left_, spent);
-        if (!ladder.lever && checks_.empty()) events_to_vary_ -= std::min(events_to_vary_, spent);
+        if (!ladder.lever && attempt_.checks.empty()) events_to_vary_ -= std::min(events_to_vary_, spent);
         if (starts_otherwise()) goes_further = ++ladder.rung < ladder.rungs.size();
         else if (run.state() == Simulation::State::finished)
-          goes_further = checks_.empty() ? judge_run(ladder) : judge_check(ladder);
+          goes_further = attempt_.checks.empty() ? judge_run(ladder) : judge_check(ladder);
       }
     } catch (const std::exception&) {
       // A protocol that fails with the new value offers no remedy.
@@ -415,7 +428,7 @@ bool RemedySearch::play(const std::function<bool()>& keep_going) {
     }
     playing_.reset();
     if (goes_further) continue;
-    checks_.clear();
+    attempt_.checks.clear();
     ++next_;
   }
   choose_remedies();

@@ -32,7 +32,7 @@ class RemedySearch {
 
   /// Continues until the last run ends. Returns false if `keep_going` paused it.
   bool play(const std::function<bool()>& keep_going);
-  bool has_tried() const { return !trying_.setting.empty(); }
+  bool has_tried() const { return !attempt_.remedy.setting.empty(); }
   bool is_over() const { return next_ == ladders_.size(); }
   /// In [0, 1].
   double share() const;
@@ -62,11 +62,21 @@ class RemedySearch {
     std::uint64_t seed = 0;
     Duration shift{0}, longer_by{0};
   };
+  /// One change, from its first run to its last check.
+  struct Attempt {
+    Remedy remedy;
+    /// Without any, the change is `lever_step`.
+    std::vector<ParameterChange> changes;
+    Step lever_step;
+    /// The checks that it has yet to pass. They may show no harm but the known ones.
+    std::vector<Check> checks;
+    std::vector<std::string> known_harms;
+  };
 
   /// Whether the expectation is an `eventually`.
   bool awaits() const;
   bool find_start(const std::function<bool()>& keep_going);
-  /// Fills `trying_` and `changes_`. Returns false if the protocol forbids the value.
+  /// Begins an attempt. Returns false if the protocol forbids the value.
   bool describe_change(const Ladder& ladder);
   std::vector<Check> checks_of(const Ladder& ladder) const;
   void add_ladder(const LayerParameter& parameter, const causes::Lever& lever, bool is_declared);
@@ -88,16 +98,10 @@ class RemedySearch {
   std::uint64_t events_left_, events_to_vary_;
   std::size_t next_ = 0;
   std::unique_ptr<RemedyRun> playing_;
-  /// The change of the current run.
-  Remedy trying_;
-  /// The same as parameters. Without any, the change is `lever_step_`.
-  std::vector<ParameterChange> changes_;
-  Step lever_step_;
-  /// The checks that the change has yet to pass. They may show no harm but the known ones.
-  std::vector<Check> checks_;
-  std::vector<std::string> known_harms_;
-  /// That of the original run.
-  LastRefusal refusal_;
+  /// The current one, or the last one.
+  Attempt attempt_;
+  /// The name of the last refusal in the original run.
+  std::string refusal_;
   std::vector<Remedy> remedies_;
 };
 

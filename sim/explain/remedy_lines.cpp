@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/explain/remedies.hpp"
 #include "sim/words/words.hpp"
@@ -19,12 +20,15 @@ constexpr Text kNoPrice{"Nothing gets worse in this scenario. Other faults were 
                         "En este escenario no empeora nada. No se probaron otros fallos."};
 constexpr Text kOnlyThisScenario{"Other faults were not tested.", "No se probaron otros fallos."};
 
+/// Such a value of --set begins with a JSON pointer, and contains JSON.
+bool adds_a_step(const std::string& set) { return set.starts_with('/'); }
+
 }  // namespace
 
 std::string set_flags(const Remedy& remedy) {
   std::string flags;
   for (const std::string& set : remedy.sets)
-    flags += fmt::format(fmt::runtime(set.starts_with('/') ? "{}--set '{}'" : "{}--set {}"),
+    flags += fmt::format(fmt::runtime(adds_a_step(set) ? "{}--set '{}'" : "{}--set {}"),
                          flags.empty() ? "" : " ", set);
   return flags;
 }
@@ -32,15 +36,17 @@ std::string set_flags(const Remedy& remedy) {
 void add_remedy_lines(Explanation& answer) {
   using Kind = ExplanationLine::Kind;
   const bool has_one = std::ranges::any_of(answer.remedies, &Remedy::holds);
+  INVARIANT(!has_one || answer.remedies.front().holds, "the best remedy is the first");
   const bool is_harmless = has_one && !answer.remedies.front().does_harm;
   if (!is_harmless) answer.lines.push_back({Kind::text, say(has_one ? kNoHarmlessRemedy : kNoRemedy), true});
   for (const Remedy& remedy : answer.remedies) {
+    INVARIANT(!remedy.holds || !remedy.sets.empty(), "a remedy that holds has its flags");
     const bool is_best = has_one && &remedy == answer.remedies.data();
     const std::size_t first = answer.lines.size();
     answer.lines.push_back(
         {is_best && is_harmless ? Kind::finding : Kind::text, remedy.says, is_harmless || !is_best});
     // A new step of the timeline is too long for a sentence, and must not be wrapped.
-    if (remedy.holds && remedy.sets.front().starts_with('/'))
+    if (remedy.holds && adds_a_step(remedy.sets.front()))
       answer.lines.push_back({Kind::status, both("  " + set_flags(remedy))});
     if (is_best)
       answer.lines.push_back({Kind::text, remedy.price.empty()

@@ -1,11 +1,14 @@
 #pragma once
-// One run of the search for remedies, and the tests that a change must pass.
+// One run of the search for remedies, and its scenario.
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
 #include <vector>
 
+#include "sim/node/withheld.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit {
@@ -13,14 +16,22 @@ namespace netsplit {
 /// The first step of the timeline that does more than set the scene. kForever if there is none.
 SimTime first_disturbance(const Simulation& simulation);
 
-/// The same scenario with each step and each expectation from `first` on moved by `shift`. Returns nothing
-/// if a step has a random time, because another seed then moves it.
-std::optional<Scenario> shifted(const Blueprint& blueprint, SimTime first, Duration shift);
+bool has_random_times(const Scenario& scenario);
+/// The same scenario with each step and each expectation from `first` on moved by `shift`. Requires steps
+/// without random times.
+Scenario shifted(const Blueprint& blueprint, SimTime first, Duration shift);
 
 /// The last mark with which a manager refused a role such as `primary`, unless a node has taken it since.
-struct LastRefusal {
-  std::string name{}, role{};
+class LastRefusal {
+ public:
   void note(MarkRef made, const Blueprint& blueprint);
+  /// Empty if there is none.
+  const std::string& name() const { return name_; }
+
+ private:
+  std::string name_, role_;
+  /// The declarations of the marks that it has seen.
+  std::map<MarkRef, std::vector<Withheld>> withheld_;
 };
 
 /// A run that notes who runs and leads just before its first disturbance.
@@ -49,28 +60,7 @@ class RemedyRun final : private Observer {
   std::optional<Start> start_;
 };
 
-/// Whether the changed run serves less than half as many requests after the first disturbance, or fails more
-/// of them before it.
-bool stalls(const Simulation& before, const Simulation& after, SimTime first);
-
-/// Whether the changed run holds only because it does less: it stops serving, gives its harm another name, or
-/// leaves its requests open. A new warning or an untested expectation counts too.
-bool avoids_the_test(const Simulation& before, const Simulation& after);
-
-struct RemedyPrice {
-  /// Lists the expectations, requests and harms that are worse. May be empty.
-  UserText says{};
-  /// More data is lost, or a guarantee is violated for longer.
-  bool does_harm = false;
-};
-
 /// Adds a last expectation to the scenario: the claim of that one still holds at the end.
 void expect_at_end(Scenario& scenario, std::size_t expectation);
-
-/// Only the first `stated` expectations count.
-RemedyPrice price_of_change(const Simulation& before, const Simulation& after, std::size_t stated);
-
-/// The names of the harms, and of the bad states at the end.
-std::vector<std::string> harms_of(const Simulation& simulation);
 
 }  // namespace netsplit
