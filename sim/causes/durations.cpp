@@ -114,6 +114,16 @@ EndedTime longest_value(const Simulation& simulation, const Story& story, const 
   return {{from, longest.time, metric.name}, graph.event_of(longest.row)};
 }
 
+/// A vacant role does not explain the failures if most of them began after a node took the role for good.
+bool fails_after(const std::vector<LaneLog::Change>& vacancy, const Simulation& simulation) {
+  if (vacancy.empty() || vacancy.back().to == LaneState::on) return false;
+  std::int64_t lead = 0;
+  simulation.judge().measured().operations().for_each([&](const Operation& o) {
+    if (!o.acknowledged() && o.ended <= simulation.now()) lead += o.invoked > vacancy.back().at ? 1 : -1;
+  });
+  return lead > 0;
+}
+
 EndedTime time_in_question(const Simulation& simulation, const Story& story, std::size_t expectation) {
   const Expectations& plan = simulation.judge().plan();
   const Judgement& judgement = simulation.judge().judgements()[expectation];
@@ -141,6 +151,9 @@ EndedTime time_in_question(const Simulation& simulation, const Story& story, std
     property = judgement.verdict == Verdict::failed ? wanted_states(simulation, story, expectation).vacancy
                                                     : std::nullopt;
   if (!property) return {};
+  if (metric.kind != MetricInfo::Kind::property_seconds &&
+      fails_after(story.lanes().property(*property), simulation))
+    return {};
   EndedTime ended =
       longest_period(story.lanes().property(*property), plan.measure_from, judgement.witness->time);
   ended.time.property = plan.vocabulary->properties()[*property].name;

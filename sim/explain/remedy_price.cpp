@@ -18,6 +18,8 @@ constexpr Text kRemedyCosts{"{0} {0:operation fails|operations fail} instead of 
                             "{0:falla|fallan} {0} {0:operación|operaciones} en vez de {1}"};
 constexpr Text kRemedySlows{"{0} needs up to {1} instead of {2} to react to a crash",
                             "{0} tarda hasta {1} en vez de {2} en reaccionar a una caída"};
+constexpr Text kRemedyDelays{"the slowest answer takes {0} instead of {1}",
+                             "la respuesta más lenta tarda {0} en vez de {1}"};
 constexpr Text kRemedyStops{"{0} more {0:node is|nodes are} down at the end",
                             "al final hay {0} {0:nodo caído|nodos caídos} más"};
 
@@ -33,6 +35,14 @@ std::int64_t failed_before(const Simulation& simulation, SimTime first) {
   simulation.judge().measured().operations().for_each(
       [&](const Operation& o) { failed += !o.acknowledged() && o.ended < first ? 1 : 0; });
   return failed;
+}
+
+Duration slowest_answer(const Simulation& simulation) {
+  Duration slowest{0};
+  simulation.judge().measured().operations().for_each([&](const Operation& o) {
+    if (o.acknowledged()) slowest = std::max(slowest, o.ended - o.invoked);
+  });
+  return slowest;
 }
 
 std::int64_t nodes_down(const Simulation& simulation) {
@@ -132,6 +142,9 @@ RemedyPrice price_of_change(const Simulation& before, const Simulation& after, s
   if (is.outage) add_if_worse(*is.outage, listed(was.outage));
   if (is.requests.not_ok > was.requests.not_ok + was.requests.not_ok / 10)
     add(say(kRemedyCosts, count_text(is.requests.not_ok), count_text(was.requests.not_ok)));
+  if (const Duration old = slowest_answer(before), now = slowest_answer(after);
+      old > Duration{0} && now > 2 * old + std::chrono::seconds{1})
+    add(say(kRemedyDelays, both(to_three_digits(now)), both(to_three_digits(old))));
   add(worse_expectations(before, after, stated));
   add(slower_reactions(before.blueprint(), after.blueprint()));
   if (!price.says.empty()) price.says = say(kRemedyPrice, price.says);
