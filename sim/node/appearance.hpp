@@ -22,4 +22,13 @@ struct Appearance {
   Text title{};
 };
 
+/// How scenes draw a message. A message declares it as `look`. A port's `look` serves those that have none.
+struct MessageLook {
+  /// The name of its line: "replication". Default: the name of the message.
+  Text line{};
+  /// It is sent all the time, as a heartbeat is. Scenes hide it unless the user asks for it.
+  bool is_routine = false;
+};
+inline constexpr MessageLook kRoutineMessage{.is_routine = true};
+
 }  // namespace netsplit

@@ -1,5 +1,6 @@
 #include "sim/node/badge.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/base/invariant.hpp"
@@ -35,6 +36,11 @@ void Badge::harm(Text label, std::uint64_t count) {
   values_.back().kind = Labelled::Kind::harm;
 }
 
+void Badge::harm(Text label, Value value) {
+  this->value(label, std::move(value));
+  values_.back().kind = Labelled::Kind::harm;
+}
+
 void Badge::bar(Text label, std::uint64_t count, std::uint64_t capacity) {
   INVARIANT(!bar_ && rows_.empty(), "a badge has one bar or one table");
   bar_ = Bar{label, count, capacity};
@@ -57,7 +63,7 @@ void Badge::headings(Text entries, Text values) {
 
 void Badge::row(BadgeRow row) {
   INVARIANT(!bar_, "a badge has one bar or one table");
-  if (rows_.size() == kMostRows) {
+  if (rows_.size() >= (row.received_up_to ? kMostLogs : kMostRows)) {
     ++rows_left_out_;
     return;
   }
@@ -74,6 +80,39 @@ void Badge::part(BadgePart part) {
 
 void Badge::tie(BadgeTie tie) {
   if (ties_.size() < kMostTies) ties_.push_back(std::move(tie));
+}
+
+void Badge::queue(const BadgeQueue& queue) {
+  INVARIANT(!queue_, "a badge has one queue");
+  queue_ = queue;
+}
+
+void Badge::timer(BadgeTimer timer) {
+  // A length that was shortened since the timer was armed would put its start into the future.
+  timer.start = std::min(timer.start, now());
+  if (timer.deadline > now()) timers_.push_back(std::move(timer));
+}
+
+void Badge::writes(BadgeWrites writes) {
+  INVARIANT(std::ranges::is_sorted(writes.stretches, {}, &BadgeWrites::Stretch::last),
+            "the stretches of a log ascend");
+  writes_ = std::move(writes);
+}
+
+void Badge::residents(Text noun, std::vector<BadgeResident> residents) {
+  residents_noun_ = noun;
+  residents_ = std::move(residents);
+}
+
+void Badge::caption(CaptionRank rank, Text says, std::vector<Value> values) {
+  captions_.push_back({rank, says, std::move(values)});
+}
+
+std::optional<LocalTime> Badge::earliest_deadline(std::size_t timer) const {
+  std::optional<LocalTime> earliest;
+  for (const auto& [position, deadline] : node_.timers)
+    if (position == timer) earliest = std::min(deadline, earliest.value_or(deadline));
+  return earliest;
 }
 
 }  // namespace netsplit

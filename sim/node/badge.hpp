@@ -1,18 +1,20 @@
 #pragma once
-// The state that lessons draw in a node's card: up to two values, a small table or a bar, and its parts.
+// The state that scenes draw in a node's card: values, a queue, timers, cells, residents, and a caption.
 //
 //   static void badge(const Shop& shop, Badge& b) {
-//     b.bar({"waiting", "en cola"}, shop.queue.size(), shop.places);
-//     b.harm({"refused", "rechazadas"}, shop.refused);
+//     b.queue({.length = shop.queue.size(), .places = shop.places, .refused = shop.refused});
+//     b.timer({"closes in", "cierra en"}, Timer::close, b.config<Config>().open_for);
 //   }
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "sim/base/time.hpp"
 #include "sim/base/value.hpp"
 
 namespace netsplit {
@@ -22,6 +24,10 @@ struct BadgeEntry {
   /// In a log: its position or time, the same on all nodes. In a set: a number that changes when the element
   /// is added again.
   std::int64_t order = 0;
+  /// Entries with one key have one colour. Default: a colour for each row of a log, and none in a set.
+  std::optional<std::int64_t> colour{};
+  /// False: it can still be replaced. Its cell is tinted and dashed.
+  bool is_settled = true;
 };
 
 /// A row of a badge's table.
@@ -57,11 +63,104 @@ struct BadgeTie {
   Text kind;
 };
 
+/// Requests that wait for a worker. Without workers, they are messages that the node holds back.
+struct BadgeQueue {
+  Text label{"waiting", "en cola"};
+  std::uint64_t length = 0;
+  /// 0: there is no limit.
+  std::uint64_t places = 0;
+  std::uint64_t in_service = 0, workers = 0;
+  /// Both count since the node started.
+  std::uint64_t served = 0, refused = 0;
+  /// When it last refused a request.
+  std::optional<LocalTime> refused_at{};
+};
+
+/// A time that runs out, on the node's clock.
+struct BadgeTimer {
+  /// A `ring` restarts all the time. A `bar` shows its seconds. An `awaited` bar also delays a recovery, so
+  /// captions and the tray show it.
+  enum class Kind : std::uint8_t { ring, bar, awaited };
+  struct Phase {
+    Text label;
+    Duration length{0};
+  };
+  /// A noun with its article. It may have "{}" for the node `about`: "the lease of {}".
+  Text label;
+  LocalTime start{}, deadline{};
+  Kind kind = Kind::bar;
+  /// A bar is also awaited while this node is down or out of reach.
+  NodeId about = kNobody;
+  /// The waits that have ended before this one, and those that follow it.
+  std::vector<Phase> before{}, after{};
+};
+
+/// A replicated log that is too long for single cells. Scenes compare it with the other nodes' logs.
+struct BadgeWrites {
+  /// Two logs are equal up to a position if they have the same history there.
+  struct Stretch {
+    std::uint64_t history = 0, last = 0;
+  };
+  /// The positions count from 1, and ascend.
+  std::vector<Stretch> stretches{};
+  /// The node accepts writes.
+  bool is_source = false;
+};
+
+/// A thing that must live on one node, such as an entity. It lies in the tray once it has lost its node.
+struct BadgeResident {
+  /// Identifies it on all nodes and in all layers.
+  std::string key;
+  /// Default: the key.
+  std::string name{};
+  std::optional<Value> value{};
+  /// Default: the shard that a lower layer gives for this key.
+  std::optional<std::int64_t> shard{};
+};
+
+/// The least important first.
+enum class CaptionRank : std::uint8_t { calm, activity, waiting, harm };
+
+/// A sentence about the present state. "{0}" stands for the nodes that declare it with equal values, and
+/// "{1}" for the first value. Brackets mark the harmful clause: "[{0} {0:has|have} no leader]."
+struct BadgeCaption {
+  CaptionRank rank = CaptionRank::calm;
+  Text says;
+  std::vector<Value> values{};
+};
+
+/// The facts about a node that its protocol does not store.
+struct BadgeNode {
+  NodeId self = kNobody;
+  LocalTime now{};
+  /// The protocol's Config.
+  const void* config = nullptr;
+  /// The position and the deadline of each armed timer of the protocol.
+  std::vector<std::pair<std::size_t, LocalTime>> timers{};
+};
+
 /// Collects what a protocol's `badge` function shows.
 class Badge {
  public:
-  static constexpr std::size_t kMostValues = 2, kMostRows = 3, kMostEntries = 3, kMostParts = 4,
-                               kMostTies = 8;
+  static constexpr std::size_t kMostValues = 2, kMostRows = 3, kMostLogs = 9, kMostEntries = 6,
+                               kMostParts = 4, kMostTies = 8;
+
+  Badge() = default;
+  explicit Badge(BadgeNode node) : node_(std::move(node)) {}
+
+  NodeId self() const { return node_.self; }
+  LocalTime now() const { return node_.now; }
+  /// `Config` must be that of the protocol. Without a node, it has the default values.
+  template <class Config>
+  const Config& config() const {
+    static const Config kDefaults{};
+    return node_.config != nullptr ? *static_cast<const Config*>(node_.config) : kDefaults;
+  }
+  /// The earliest deadline of one of the protocol's timers. Nothing if it is not armed.
+  template <class Timer>
+  std::optional<LocalTime> deadline(Timer timer) const {
+    return earliest_deadline(static_cast<std::size_t>(timer));
+  }
 
   struct Labelled {
     Text label;
@@ -88,6 +187,7 @@ class Badge {
   void count(Text label, Value value);
   /// A count of something bad, such as refused requests. It is red, and hidden while it is 0.
   void harm(Text label, std::uint64_t count);
+  void harm(Text label, Value value);
   /// `count` of `capacity` places are taken. CHECKs that the badge has no rows and no other bar.
   void bar(Text label, std::uint64_t count, std::uint64_t capacity = 0);
   /// A bar that shows a percentage, such as the load of a processor.
@@ -99,11 +199,26 @@ class Badge {
   void digest(std::uint64_t digest) { digest_ = digest; }
   /// Names the table's entries and its values. Without it the table has no headings.
   void headings(Text entries, Text values);
-  /// Rows beyond kMostRows are only counted. CHECKs that the badge has no bar.
+  /// Rows beyond kMostRows, and logs beyond kMostLogs, are only counted. CHECKs that the badge has no bar.
   void row(BadgeRow row);
   /// Parts beyond kMostParts and ties beyond kMostTies are left out.
   void part(BadgePart part);
   void tie(BadgeTie tie);
+  /// The word below the node's name: "replica". It takes the place of Appearance::state.
+  void state(Text word) { state_ = word; }
+  /// CHECKs that the badge has no other queue.
+  void queue(const BadgeQueue& queue);
+  /// A timer whose deadline has passed is left out.
+  void timer(BadgeTimer timer);
+  /// Shows one of the protocol's timers while it is armed. `length` is its whole time.
+  template <class Timer>
+  void timer(Text label, Timer armed, Duration length, BadgeTimer::Kind kind = BadgeTimer::Kind::bar) {
+    if (const auto end = deadline(armed)) timer({label, *end - length, *end, kind});
+  }
+  void writes(BadgeWrites writes);
+  /// `noun` has the singular and the plural, in Spanish with the article: "la cuenta|las cuentas".
+  void residents(Text noun, std::vector<BadgeResident> residents);
+  void caption(CaptionRank rank, Text says, std::vector<Value> values = {});
 
   const std::vector<Labelled>& values() const { return values_; }
   const std::optional<Bar>& bar() const { return bar_; }
@@ -114,8 +229,18 @@ class Badge {
   std::size_t rows_left_out() const { return rows_left_out_; }
   const Text& entries_heading() const { return entries_heading_; }
   const Text& values_heading() const { return values_heading_; }
+  const Text& state() const { return state_; }
+  const std::optional<BadgeQueue>& queue() const { return queue_; }
+  const std::vector<BadgeTimer>& timers() const { return timers_; }
+  const std::optional<BadgeWrites>& writes() const { return writes_; }
+  const Text& residents_noun() const { return residents_noun_; }
+  const std::vector<BadgeResident>& residents() const { return residents_; }
+  const std::vector<BadgeCaption>& captions() const { return captions_; }
 
  private:
+  std::optional<LocalTime> earliest_deadline(std::size_t timer) const;
+
+  BadgeNode node_;
   std::vector<Labelled> values_;
   std::optional<Bar> bar_;
   std::optional<std::uint64_t> digest_;
@@ -123,7 +248,12 @@ class Badge {
   std::vector<BadgePart> parts_;
   std::vector<BadgeTie> ties_;
   std::size_t rows_left_out_ = 0;
-  Text entries_heading_{}, values_heading_{};
+  Text entries_heading_{}, values_heading_{}, state_{}, residents_noun_{};
+  std::optional<BadgeQueue> queue_;
+  std::vector<BadgeTimer> timers_;
+  std::optional<BadgeWrites> writes_;
+  std::vector<BadgeResident> residents_;
+  std::vector<BadgeCaption> captions_;
 };
 
 }  // namespace netsplit

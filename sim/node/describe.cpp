@@ -33,6 +33,7 @@ std::vector<MessageInfo> message_infos(std::initializer_list<MessageParts> messa
     info.parcel = m.parcel;
     info.spanish = m.spanish;
     info.remote_stream = m.remote_stream;
+    if (m.look != nullptr) info.look = *m.look;
     info.answers = names_in(m.answers);
     if (m.change == nullptr) continue;
     info.change = [fields = info.fields, change = m.change](
@@ -47,8 +48,10 @@ std::vector<PortInfo> port_infos(std::initializer_list<PortParts> ports) {
   infos.reserve(ports.size());
   for (const PortParts& p : ports) {
     infos.push_back({std::string(p.name), p.messages(), p.gives_way});
-    for (MessageInfo& message : infos.back().messages)
+    for (MessageInfo& message : infos.back().messages) {
       if (message.remote_stream == RemoteStream::none) message.remote_stream = p.remote_stream;
+      if (!message.look && p.look != nullptr) message.look = *p.look;
+    }
   }
   return infos;
 }

@@ -28,12 +28,14 @@ struct MessageParts {
   /// The names as declared: "put, get".
   std::string_view answers;
   RemoteStream remote_stream = RemoteStream::none;
+  const MessageLook* look = nullptr;
 };
 struct PortParts {
   std::string_view name;
   std::vector<MessageInfo> (*messages)();
   bool gives_way;
   RemoteStream remote_stream = RemoteStream::none;
+  const MessageLook* look = nullptr;
 };
 struct CommandParts {
   std::string_view name;
@@ -83,6 +85,13 @@ constexpr RemoteStream remote_stream_of() {
   else return RemoteStream::none;
 }
 
+template <class T>
+constexpr const MessageLook* declared_look() {
+  if constexpr (requires { requires std::is_same_v<decltype(&T::look), const MessageLook*>; })
+    return &T::look;
+  else return nullptr;
+}
+
 template <class List>
 struct Described;
 template <class... T>
@@ -93,7 +102,7 @@ struct Described<List<T...>> {
   template <class Yielded>
   [[gnu::cold]] static std::vector<PortInfo> ports() {
     return port_infos({PortParts{std::string_view(T::name), &Described<traits::Messages<T>>::messages,
-                                 is_in<T, Yielded>, remote_stream_of<T>()}...});
+                                 is_in<T, Yielded>, remote_stream_of<T>(), declared_look<T>()}...});
   }
   [[gnu::cold]] static std::vector<CommandInfo> commands() { return command_infos({command<T>()...}); }
   [[gnu::cold]] static std::vector<MarkInfo> marks() { return mark_infos({mark<T>()...}); }
@@ -108,6 +117,7 @@ struct Described<List<T...>> {
     MessageParts parts{
         std::string_view(M::name), spanish_name<M>(), &fields_of<M>, parcel_in<M>(), nullptr, {}};
     parts.remote_stream = remote_stream_of<M>();
+    parts.look = declared_look<M>();
     if constexpr (requires { M::answers; }) parts.answers = M::answers;
     if constexpr (HasFields<M>)
       parts.change = [](BodyId id, const FieldInfo& field, const FieldValue& value, std::uint64_t seed,

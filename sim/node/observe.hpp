@@ -49,6 +49,8 @@ struct ObservationInfo {
   std::vector<std::string_view> words{};
   /// Of a flag: its name in Spanish; empty: the name there too.
   std::string_view spanish{};
+  /// Only the equality of two values has a meaning.
+  bool is_digest = false;
 };
 
 /// Refines the flag just declared.
@@ -106,6 +108,12 @@ class Observed : public ObservationList {
   template <class F>
   void number(std::string_view name, F read, Text help, Unit unit = Unit::none) {
     add_number(ValueType::number, unit, name, help, ReadFunction<std::int64_t>::of<T>(read));
+  }
+  /// A number that is equal on nodes with equal data. Diagrams show "same" or "differs" instead.
+  template <class F>
+  void digest(std::string_view name, F read, Text help) {
+    add_number(ValueType::number, Unit::none, name, help, ReadFunction<std::int64_t>::of<T>(read)).is_digest =
+        true;
   }
   /// read(const T&) -> NodeSet, or const NodeSet& of one that the object keeps: then nobody has to copy it.
   template <class F>

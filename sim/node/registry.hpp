@@ -44,6 +44,8 @@ struct MessageInfo {
   /// Lists the content of a message whose fields are not declared. May be null.
   std::vector<std::pair<std::string, Value>> (*content)(const void* body) = nullptr;
   RemoteStream remote_stream = RemoteStream::none;
+  /// Without it, a message is routine if it answers another one.
+  std::optional<MessageLook> look{};
 };
 
 /// The totals that each holding brings, in this order.
