@@ -147,6 +147,8 @@ struct EffectReader {
       const auto lock = lock_programs();
       declared.program->warn(kTinyDelay);
     }
+    node.mirror.timer_lengths.resize(declared.timers.size());
+    node.mirror.timer_lengths[timer.index] = Duration{std::max(timer.a, timer.b)};
     out.add(timer);
   }
 

@@ -18,8 +18,6 @@ constexpr Text kReservedField{"conditions already use the word {}. Give the fiel
                               "las condiciones ya usan la palabra {}. Dé otro nombre al campo"};
 constexpr Text kDecimalField{"the field {} cannot be a decimal. Use an integer or a text",
                              "el campo {} no puede ser decimal. Use integer o text"};
-constexpr Text kBadBadge{"\"badge\" must list at most two of the fields",
-                         "\"badge\" debe enumerar como mucho dos de los campos"};
 constexpr Text kBadWithheld{
     "\"withholds\" of the mark {} must name a field, as in \"leader\" or \"node.leader\". Before a dot, write node, peers, others, or a field of the mark whose type is node",
     "\"withholds\" de la marca {} debe nombrar un campo, como \"leader\" o \"node.leader\". Antes de un punto, escriba node, peers, others o un campo de la marca de tipo node"};
@@ -122,25 +120,6 @@ void add_fields(Declared& declared, ProtocolInfo& info) {
         {field.name, usual.type, usual.unit, field.help,
          [f](const void* node) { return static_cast<const Mirror*>(node)->fields[f]; }, belief});
   }
-}
-
-void add_badge(const Line& declaration, Declared& declared, ProtocolInfo& info) {
-  const std::vector<std::string>& fields = declared.field_names;
-  std::vector<std::string> names = names_at(declaration, "badge");
-  if (names.empty())
-    names.assign(fields.begin(),
-                 fields.begin() + std::min<std::ptrdiff_t>(std::ssize(fields), Badge::kMostValues));
-  for (const std::string& name : names) {
-    const auto field = std::ranges::find(fields, name);
-    if (field == fields.end() || names.size() > Badge::kMostValues) reject(kBadBadge);
-    declared.badge.emplace_back(static_cast<std::size_t>(field - fields.begin()),
-                                name == "suspects" ? Text{"suspects", "sospecha de"} : lasting_text(name));
-  }
-  if (names.empty()) return;
-  info.badge = [](const void* node, Badge& badge) {
-    const Mirror& mirror = *static_cast<const Mirror*>(node);
-    for (const auto& [field, label] : mirror.declared->badge) badge.value(label, mirror.fields[field]);
-  };
 }
 
 void add_services(const Line& declaration, Declared& declared, ProtocolInfo& info) {

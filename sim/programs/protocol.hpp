@@ -12,6 +12,21 @@
 
 namespace netsplit::programs {
 
+/// A list or a map that a scene shows as cells.
+struct DeclaredCells {
+  std::size_t field = 0;
+  /// For a log: the field that counts its settled entries.
+  std::optional<std::size_t> settled{};
+  /// The position, inside an entry, of the number that gives its colour.
+  std::optional<std::size_t> colour{};
+};
+
+struct DeclaredTimer {
+  std::size_t timer = 0;
+  Text label;
+  BadgeTimer::Kind kind = BadgeTimer::Kind::bar;
+};
+
 /// The part of a declaration that a run needs.
 struct Declared {
   std::shared_ptr<Program> program;
@@ -25,6 +40,8 @@ struct Declared {
   const ClientService* service = nullptr;
   std::shared_ptr<Program> check{};
   bool has_ordered_channels = false;
+  std::vector<DeclaredCells> cells{};
+  std::vector<DeclaredTimer> shown_timers{};
 };
 
 /// netsplit's copy of a node's fields. Conditions, badges and higher layers read it without asking the
@@ -37,6 +54,8 @@ struct Mirror final : FailureDetector {
   const Declared* declared = nullptr;
   std::vector<Value> fields;
   NodeSet others;
+  /// By timer: the time for which it was last armed.
+  std::vector<Duration> timer_lengths;
 };
 
 /// Converts a field's value for conditions. A single node becomes a set of at most one node.
@@ -50,6 +69,9 @@ ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Re
 /// Requires that the fields are declared. Throws like declared_protocol().
 void add_invariant(const std::string& name, const Line& invariant, const Declared& declared,
                    ProtocolInfo& info);
+
+/// Requires that the fields and the port are declared. Throws like declared_protocol().
+void add_badge(const Line& declaration, Declared& declared, ProtocolInfo& info);
 
 /// The bodies of its messages are std::strings with a JSON object.
 std::unique_ptr<Population> program_population(std::shared_ptr<const Declared> declared,

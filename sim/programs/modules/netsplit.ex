@@ -112,7 +112,7 @@ defmodule Netsplit.Server do
       fields: schema(d.fields),
       messages: Enum.map(d.messages, &hyphens/1),
       timers: Enum.map(d.timers, &hyphens/1),
-      badge: Enum.map(d.badge, &hyphens/1),
+      badge: Enum.map(d.badge, &if(is_list(&1), do: Map.new(&1), else: hyphens(&1))),
       marks:
         named(d.marks, fn mark ->
           with_fields.(mark)

@@ -64,7 +64,7 @@ class Node:
     marks: dict[str, Json] = {}
     commands: dict[str, Json] = {}
     invariants: dict[str, Json] = {}
-    badge: list[str] = []
+    badge: list[Any] = []  # names of fields, and parts such as {"cells": "log"}
 
     me: str
     nodes: list[str]
@@ -302,7 +302,8 @@ def _declaration(kind: type[Node] | type[Strategy]) -> Json:
     if isinstance(getattr(kind, "invariant", None), dict):
         raise ValueError("rename invariant to invariants")
     declared.update(messages=handlers("on_"), timers=handlers("timer_"), provides=kind.provides, uses=kind.uses)
-    declared.update(fields=_hyphen_keys(_entries(kind, "fields")), badge=[_hyphens(name) for name in kind.badge])
+    declared.update(fields=_hyphen_keys(_entries(kind, "fields")))
+    declared.update(badge=[_hyphens(entry) if isinstance(entry, str) else entry for entry in kind.badge])
     declared.update(marks=_hyphen_keys(kind.marks), commands={name: {} for name in handlers("do_")} | _hyphen_keys(kind.commands))
     declared.update(invariants=_hyphen_keys(kind.invariants))
     return {**declared, "ordered-channels": True} if getattr(kind, "ordered_channels", False) is True else declared

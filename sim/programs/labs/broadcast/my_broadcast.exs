@@ -21,6 +21,7 @@ Netsplit.run(MyBroadcast,
   name: "my-broadcast",
   fields: [delivered: :list],
   state: [known: %{}],
+  badge: [[cells: :delivered], [ring: :resend]],
   messages: [:texts, :ack],
   timers: [:resend],
   commands: [broadcast: [fields: [text: :text]]]

@@ -21,6 +21,7 @@ Netsplit.run(MyCart,
   name: "my-cart",
   fields: [cart: :map],
   state: [added: %{}, removed: []],
+  badge: [[cells: :cart], [ring: :gossip]],
   messages: [:state],
   timers: [:gossip],
   commands: [add: [fields: [item: :text]], remove: [fields: [item: :text]]]

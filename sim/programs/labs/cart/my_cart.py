@@ -6,6 +6,7 @@ from netsplit import Node, command, field, run
 class MyCart(Node):
     name = "my-cart"
     cart = field("map")
+    badge = [{"cells": "cart"}, {"ring": "gossip"}]
     commands = {"add": command(item="text"), "remove": command(item="text")}
 
     def start(self) -> None:

@@ -24,6 +24,7 @@ Netsplit.run(MyPrimaryBackup,
   provides: "register",
   fields: [primary: :flag, executed: :list],
   state: [data: %{}],
+  badge: [[cells: :executed]],
   messages: [:put, :get],
   timers: [],
   commands: [promote: []]

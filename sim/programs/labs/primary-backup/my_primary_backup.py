@@ -8,6 +8,7 @@ class MyPrimaryBackup(Node):
     provides = "register"
     primary = field("flag")
     executed = field("list")
+    badge = [{"cells": "executed"}]
 
     def start(self) -> None:
         """Step 5"""

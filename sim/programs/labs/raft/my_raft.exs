@@ -33,6 +33,7 @@ Netsplit.run(MyRaft,
   name: "my-raft",
   fields: [term: :integer, voted: :node, leading: :flag, log: :list, commit: :integer],
   state: [votes: []],
+  badge: [:term, [cells: :log, settled: :commit, colour: 0], [ring: :election]],
   messages: [:request_vote, :vote, :append, :appended],
   timers: [:election, :heartbeat],
   commands: [propose: []]

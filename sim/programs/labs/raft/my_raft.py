@@ -12,6 +12,7 @@ class MyRaft(Node):
     leading = field("flag")
     log = field("list")
     commit = field("integer")
+    badge = ["term", {"cells": "log", "settled": "commit", "colour": 0}, {"ring": "election"}]
 
     def start(self) -> None:
         """Step 2"""

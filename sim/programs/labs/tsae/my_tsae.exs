@@ -23,6 +23,7 @@ end
 Netsplit.run(MyTsae,
   name: "my-tsae",
   fields: [content: :list, log: :list, summaries: :map],
+  badge: [[cells: :content], [cells: :log], [ring: :session]],
   messages: [:summary, :entries],
   timers: [:session],
   commands: [write: [fields: [text: :text]]]

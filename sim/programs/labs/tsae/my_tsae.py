@@ -10,6 +10,7 @@ class MyTsae(Node):
     content = field("list")
     log = field("list")
     summaries = field("map")
+    badge = [{"cells": "content"}, {"cells": "log"}, {"ring": "session"}]
     commands = {"write": command(text="text")}
 
     def start(self) -> None:
