@@ -18,6 +18,7 @@
 #include "sim/run/setup/field_text.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
+#include "sim/sequence/sequence.hpp"
 #include "sim/story/inspect.hpp"
 #include "sim/words/view_text.hpp"
 
@@ -32,7 +33,6 @@ constexpr Text kShowAtLate{"{0} is after the end of the run, {1}",
                            "{0} es después del final de la ejecución, {1}"};
 constexpr Text kShowNodeHint{"write a node or a set of nodes: --node c, --node a..c",
                              "escriba un nodo o un conjunto de nodos: --node c, --node a..c"};
-constexpr Text kShowNobody{"{} contains no node", "{} no contiene ningún nodo"};
 constexpr Text kShowManyNodes{"the scenario has {} nodes, too many to show them all",
                               "el escenario tiene {} nodos, demasiados para mostrarlos todos"};
 constexpr Text kShowOutOfEvents{"the run was stopped before, at {0}, after {1} {1:event|events}",
@@ -106,14 +106,8 @@ SimTime moment_of(const Arguments& arguments, const Blueprint& blueprint) {
 NodeSet nodes_of(const Arguments& arguments, const Blueprint& blueprint) {
   NodeSet nodes;
   const NodeNames names = node_names(blueprint.scenario);
-  for (const std::string& text : arguments.values("--node")) {
-    const auto read = parse_selection(text, names);
-    if (const auto* error = std::get_if<TextError>(&read))
-      throw BadInput("--node", error->message, error->hint.empty() ? say(kShowNodeHint) : error->hint);
-    const NodeSet some = std::get<NodeSelection>(read).resolve(blueprint.seed);
-    if (some.empty()) throw BadInput("--node", say(kShowNobody, shown(text)), say(kShowNodeHint));
-    nodes = set_union(nodes, some);
-  }
+  for (const std::string& text : arguments.values("--node"))
+    nodes = set_union(nodes, sequence::read_nodes(text, "--node", blueprint));
   if (!nodes.empty()) return nodes;
   if (names.size() > kSmall) throw BadInput("--node", say(kShowManyNodes, names.size()), say(kShowNodeHint));
   for (std::uint32_t n = 0; n < names.size(); ++n) nodes.push_back(NodeId{n});

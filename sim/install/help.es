@@ -96,7 +96,7 @@ Escribir archivos
   --plot ARCHIVO          dibuja en SVG los tiempos de respuesta, el
                           rendimiento, las colas y la utilización
 
-Las 34 opciones: ./netsplit run --help --all
+Las 35 opciones: ./netsplit run --help --all
 
 Ejemplos
   ./netsplit run two-halves                            una partición de la red
@@ -166,6 +166,7 @@ Escribir archivos
                           mensajes, para networkx, Gephi y yEd
   --dot ARCHIVO           lo mismo para Graphviz
   --window A..B           escribe en los archivos solo ese tiempo: 29s..33s
+  --node NODOS            los nodos que dibuja --diagram: a,c..e
   --svg-window A..B       el tiempo que dibuja --svg. Por defecto, un intervalo
                           en torno al primer fallo
   --answers ARCHIVO       guarda sus predicciones en un archivo CSV, para

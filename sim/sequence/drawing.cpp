@@ -51,9 +51,12 @@ class SlideDrawer {
     for (const Sequence::HeldValue& value : sequence.values)
       for (const NodeId node : value.nodes)
         if (x_.size() < kMostIdleLines) x_[node] = 0;
+    if (!sequence.lifelines.empty()) x_.clear();
+    for (const NodeId node : sequence.lifelines) x_[node] = 0;
+    order_by_side();
     column_ = (kLastLine - kFirstLine) / std::max(1.0, static_cast<double>(x_.size()) - 1);
     double x = kFirstLine - column_;
-    for (auto& [node, place] : x_) place = x += column_;
+    for (const NodeId node : order_) x_[node] = x += column_;
   }
 
   pictures::Shapes draw(const UserText& remark) {
@@ -65,9 +68,12 @@ class SlideDrawer {
     for (std::size_t r = end_; r < sequence_.rows.size(); ++r)
       if (const std::size_t sent = sequence_.rows[r].sent_in.value_or(end_); sent >= first_ && sent < end_) {
         const Row& row = sequence_.rows[r];
-        const double from = x_.at(row.sender), x = from + (row.node < row.sender ? -14 : 14);
-        add(pictures::path_shape({{from, y_of(sent)}, {x, y_of(sent) + 10}, {x, y_of(end_) - pitch_ / 2}},
-                                 {Paint::dim, 1.3}));
+        const double from = x_.at(row.sender),
+                     x = from + (x_.contains(row.node) && x_.at(row.node) < from ? -14 : 14);
+        const pictures::Path onward{
+            {from, y_of(sent)}, {x, y_of(sent) + 10}, {x, y_of(end_) - pitch_ / 2 + 8}};
+        add(pictures::path_shape(onward, {Paint::dim, 1.3}));
+        add(pictures::arrow_shape(onward, Paint::dim));
       }
     draw_foot();
     std::ranges::stable_sort(shapes_, {}, &pictures::Shape::depth);
@@ -75,6 +81,20 @@ class SlideDrawer {
   }
 
  private:
+  /// The nodes of each side of the widest split stand together, so that a wall fits between the sides.
+  void order_by_side() {
+    for (const auto& [node, x] : x_) order_.push_back(node);
+    const auto widest =
+        std::ranges::max_element(sequence_.rows, {}, [](const Row& row) { return row.apart.size(); });
+    if (widest == sequence_.rows.end()) return;
+    const auto side_of = [&](NodeId node) {
+      NodeId first{0};
+      while (widest->apart.contains({first, node})) ++first.value;
+      return std::pair{first, node};
+    };
+    std::ranges::sort(order_, {}, side_of);
+  }
+
   void add(pictures::Shape shape) { shapes_.push_back(std::move(shape)); }
   double y_of(std::size_t row) const {
     return kFirstRow + pitch_ * (static_cast<double>(row - first_) + 0.5);
@@ -130,13 +150,14 @@ class SlideDrawer {
   /// before the cut.
   std::vector<double> walls_of(const Row& row) const {
     std::vector<double> walls;
-    for (auto right = x_.begin(); right != x_.end() && !row.apart.empty(); ++right) {
-      bool is_wall = right != x_.begin() && !(row.kind == Row::Kind::arrival &&
-                                              (row.sender < right->first) != (row.node < right->first));
-      for (auto a = x_.begin(); a != right; ++a)
-        for (auto b = right; b != x_.end(); ++b)
-          is_wall = is_wall && row.apart.contains({a->first, b->first});
-      if (is_wall) walls.push_back(right->second - column_ / 2);
+    for (auto right = order_.begin(); right != order_.end() && !row.apart.empty(); ++right) {
+      const double x = x_.at(*right) - column_ / 2;
+      bool is_wall = right != order_.begin() &&
+                     !(row.kind == Row::Kind::arrival && (x_.at(row.sender) < x) != (x_.at(row.node) < x));
+      for (auto a = order_.begin(); a != right; ++a)
+        for (auto b = right; b != order_.end(); ++b)
+          is_wall = is_wall && row.apart.contains(std::minmax(*a, *b));
+      if (is_wall) walls.push_back(x);
     }
     return walls;
   }
@@ -156,11 +177,13 @@ class SlideDrawer {
       add_label(both(fmt::to_string(step)), Box::around(band.take_left(36).middle(), {24, 24}),
                 {16, Paint::surface, true}, Paint::accent);
     }
-    draw_note(row, band);
     const Point at{row.node == kNobody ? 0 : x_.at(row.node), y};
     for (const double x : walls_of(row))
-      add(pictures::path_shape({{x, y - pitch_ / 2}, {x, y + pitch_ / 2}}, {Paint::harm_soft, 12}));
-    if (row.sender != kNobody) draw_message(r);
+      for (const pictures::Edge edge :
+           {pictures::Edge{Paint::harm_soft, 12}, {Paint::harm, 2, Stroke::dashed}})
+        add(pictures::path_shape({{x, y - pitch_ / 2}, {x, y + pitch_ / 2}}, edge));
+    const bool has_body = row.sender == kNobody || draw_message(r);
+    draw_note(row, band, has_body ? UserText{} : row.body);
     switch (row.kind) {
       case Row::Kind::timer: return add_disc(at, Icon::clock, Paint::surface, Paint::text);
       case Row::Kind::crash: return add_disc(at, Icon::off, Paint::harm, Paint::surface);
@@ -175,7 +198,8 @@ class SlideDrawer {
     }
   }
 
-  void draw_note(const Row& row, Box room) {
+  /// `body` has the fields of a message whose arrow is too short for them.
+  void draw_note(const Row& row, Box room, const UserText& body) {
     constexpr Lettering kTag{16, Paint::accent, true};
     const auto add_tag = [&](const UserText& text, Paint ink, Paint ground) {
       const Box box = room.take_left(0.94 * text_width(text, kTag) + 14);
@@ -205,11 +229,13 @@ class SlideDrawer {
     for (std::size_t c = 0; c < std::min<std::size_t>(2, row.changes.size()); ++c)
       if (0.7 * text_width(row.changes[c], kTag) + 14 <= room.width)
         add_tag(row.changes[c], Paint::accent, Paint::accent_soft);
+    if (!body.empty() && 0.85 * pictures::text_width(body, {16}) <= room.width)
+      add(text_shape(body, room, {16, Paint::dim}));
   }
 
   /// It runs down beside the sender's line, outside of the messages that it overtakes, and crosses in its own
-  /// row.
-  void draw_message(std::size_t r) {
+  /// row. Returns whether the label has the message's fields.
+  bool draw_message(std::size_t r) {
     const Row& row = sequence_.rows[r];
     const bool is_lost = row.kind == Row::Kind::loss;
     const double from = x_.at(row.sender), y = y_of(r), way = x_.at(row.node) > from ? 1 : -1;
@@ -233,30 +259,29 @@ class SlideDrawer {
     add(path_shape(path, pictures::Edge{ink, is_lost ? 1.3 : 2, is_lost ? Stroke::dashed : Stroke::solid}));
     if (is_lost) add_disc({to, y}, Icon::cross, Paint::harm, Paint::surface);
     else add(pictures::arrow_shape(path, ink));
-    draw_message_label(r, std::min(begin, to) + 14, std::max(begin, to) - 14, ink);
+    return draw_message_label(r, std::min(begin, to) + 14, std::max(begin, to) - 14, ink);
   }
 
-  /// On the arrow. A long label stands above it, or beside it in a low row.
-  void draw_message_label(std::size_t r, double left, double right, Paint ink) {
+  /// The label interrupts the arrow. A name that is longer than the arrow rests on top of it.
+  bool draw_message_label(std::size_t r, double left, double right, Paint ink) {
     const Row& row = sequence_.rows[r];
-    const Lettering bold{17, ink == Paint::dim ? Paint::text : ink, true, Align::right}, plain{16, ink};
-    const double name = text_width(row.name, bold), wanted = name + text_width(row.body, plain) + 6;
-    const double before = left - 60 - (kFirstLine - 70), after = kNotes - 10 - (right + 60),
-                 beside = std::max(before, after);
-    const bool is_on_arrow = right - left >= std::min(0.85 * wanted, beside);
-    const double width = std::min(wanted, is_on_arrow ? right - left : beside);
-    Box box = Box::around({is_on_arrow      ? (left + right) / 2
-                           : after > before ? right + 60 + width / 2
-                                            : left - 60 - width / 2,
-                           y_of(r)},
-                          {width, 20});
-    if (const double wide = std::min(wanted, kNotes - kFirstLine); !is_on_arrow && pitch_ >= kTwoLines)
-      box = {std::clamp((left + right - wide) / 2, kFirstLine - 70, kNotes - 10 - wide), y_of(r) - 23, wide,
-             17};
+    Lettering bold{17, ink == Paint::dim ? Paint::text : ink, true, Align::centre};
+    const Lettering plain{16, ink};
+    const bool is_inside = text_width(row.name, bold) <= right - left;
+    if (!is_inside) bold.size = 14;
+    const double name = text_width(row.name, bold), whole = name + text_width(row.body, plain) + 6;
+    const bool has_body = is_inside && 0.9 * whole <= right - left;
+    const double rise = is_inside ? 0 : row.kind == Row::Kind::loss ? std::min(18.0, pitch_ - 16) : 11;
+    Box box = Box::around({(left + right) / 2, y_of(r) - rise},
+                          {has_body ? std::min(whole, right - left) : name, bold.size});
+    // In a low row, it keeps clear of the cross.
+    if (!is_inside && row.kind == Row::Kind::loss)
+      box.x = x_.at(row.sender) < x_.at(row.node) ? right - name : left;
     add(box_shape(Depth::fill, box, 0, ground_of(r)));
     add(text_shape(row.name, box.take_left(name), bold));
     box.take_left(6);
-    if (!row.body.empty()) add(text_shape(row.body, box, plain));
+    if (has_body && !row.body.empty()) add(text_shape(row.body, box, plain));
+    return has_body;
   }
 
   void draw_wave(double y) {
@@ -295,6 +320,8 @@ class SlideDrawer {
   std::size_t first_, end_;
   double pitch_, column_ = 0;
   std::map<NodeId, double> x_;
+  /// The keys of `x_`, from left to right.
+  std::vector<NodeId> order_;
   pictures::Shapes shapes_;
 };
 

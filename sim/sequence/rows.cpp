@@ -22,6 +22,7 @@ constexpr Text kRunAndSeed{"{} · seed {}", "{} · semilla {}"}, kNodeStarts{"{}
     kOwnMessage{"own {}: {}", "{} a sí mismo: {}"},
     kFoldedMessages{"folded: {0} {0:message|messages}", "{0} {0:mensaje omitido|mensajes omitidos}"},
     kNoMessages{"no messages", "sin mensajes"};
+constexpr Text kDigestSame{"same", "igual"}, kDigestDiffers{"differs", "distinto"};
 /// By Outcome.
 constexpr Text kOperationEnds[] = {{"“{}” begins", "«{}» empieza"},
                                    {"“{}” succeeds", "«{}» termina bien"},
@@ -138,6 +139,17 @@ class RowWriter final : private Observer {
     return blueprint_.protocols[field.layer.index()]->observations[field.index];
   }
 
+  /// A digest is the same if most running nodes of the group have it.
+  UserText words_at(NodeId node, FieldRef field) const {
+    const Value value = run_.read(node, field);
+    if (!info(field).is_digest) return words(value);
+    std::int64_t lead = 0;
+    for (const NodeId other :
+         nodes_of({blueprint_.scenario.groups[blueprint_.group_of[node.index()].index()].nodes()}))
+      if (run_.is_up(other)) lead += run_.read(other, field) == value ? 1 : -1;
+    return say(lead > 0 ? kDigestSame : kDigestDiffers);
+  }
+
   /// The first field of the violated condition, at the nodes where it is set.
   Values held_values() const {
     Values values;
@@ -189,14 +201,15 @@ class RowWriter final : private Observer {
       for (std::size_t f = 0; f < std::min(before.layers[l].fields.size(), after.layers[l].fields.size());
            ++f) {
         const LayerState::Field &old = before.layers[l].fields[f], &now = after.layers[l].fields[f];
-        const UserText value = words(now.value);
+        const UserText value = words_at(before.node, {after.layers[l].layer, static_cast<std::uint16_t>(f)});
         const bool is_read = std::ranges::any_of(
             focus_.fields, [&](const auto& read) { return &info(read.first) == now.field; });
         if (old.value == now.value || (!is_read && value.in(Language::english).size() >= kLongestValue))
           continue;
         row.changes.insert(is_read ? row.changes.begin() : row.changes.end(),
-                           is_blank(old.value) ? say(kFieldSet, now.field->name, value)
-                                               : say(kFieldChange, now.field->name, words(old.value), value));
+                           is_blank(old.value) || now.field->is_digest
+                               ? say(kFieldSet, now.field->name, value)
+                               : say(kFieldChange, now.field->name, words(old.value), value));
       }
   }
 
@@ -268,8 +281,13 @@ class RowWriter final : private Observer {
       if (number == kMostHeldValues) return sequence.values.clear();
       if (number == values.size()) {
         values.push_back(value);
-        sequence.values.push_back({joined(both(info(focus_.fields.front().first).name), " ",
-                                          value.type == ValueType::flag ? UserText{} : words(value))});
+        const ObservationInfo& field = info(focus_.fields.front().first);
+        const auto equals = std::ranges::count(last, value, &Values::value_type::second);
+        const UserText text = field.is_digest
+                                  ? say(2 * equals > std::ssize(last) ? kDigestSame : kDigestDiffers)
+                                  : words(value);
+        sequence.values.push_back(
+            {joined(both(field.name), " ", value.type == ValueType::flag ? UserText{} : text)});
       }
       sequence.values[number].nodes.push_back(node);
     }
@@ -372,6 +390,16 @@ Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus fo
   if (const Noted* last = log.of(focus.last); last != nullptr && focus.reads_pairs)
     add_deciding_field(plain, *last, focus);
   Selection selection = select_rows(log, focus);
+  made.lifelines = focus.lifelines;
+  const auto is_hidden = [&](NodeId node) {
+    return node != kNobody && !focus.lifelines.empty() && !contains(focus.lifelines, node);
+  };
+  std::erase_if(focus.steps, [&](const AnswerStep& step) { return is_hidden(step.node); });
+  std::erase_if(selection, [&](const auto& row) {
+    const Record& r = log.at(row.first)->record;
+    return is_hidden(r.node) ||
+           ((r.kind == RecordKind::delivered || r.kind == RecordKind::dropped) && is_hidden(r.other));
+  });
   // Up to four gaps, the violation and the steps of the answer need rows too.
   for (; selection.size() + 5 + focus.steps.size() > kRowsOfSlide * kMostSlides; ++made.rows_left_out)
     selection.erase(!focus.has_goal() ? std::prev(selection.end()) : selection.begin());

@@ -35,6 +35,8 @@ struct Focus {
   bool folds_routine = true;
   /// The steps of the answer. Each gets a row with its number.
   std::vector<AnswerStep> steps{};
+  /// The only nodes that get a lifeline. Empty: all.
+  NodeSet lifelines{};
 
   /// Without one, the diagram shows the beginning of the window.
   bool has_goal() const { return !path.empty() || !operations.empty(); }
@@ -44,6 +46,20 @@ struct Focus {
 Focus focus_of(const Explainer& explainer, const Explanation& explanation);
 /// The first failure among so many expectations, or else the first harm, the first fault or the start.
 Focus usual_focus(const Explainer& explainer, std::size_t expectations);
+
+// These two read what a user has typed, and throw BadInput that names `place`.
+/// "29s..33s". It must begin by `end`.
+TimeWindow read_period(const std::string& text, const std::string& place, SimTime end);
+/// "a, c..e". The result is not empty.
+NodeSet read_nodes(const std::string& text, const std::string& place, const Blueprint& blueprint);
+
+inline constexpr Text kPeriodLabel{"Period", "Intervalo"}, kNodesLabel{"Nodes", "Nodos"};
+/// The user's choice, as typed. An empty part keeps that of the focus.
+struct Excerpt {
+  std::string period{}, nodes{};
+};
+/// Throws BadInput.
+Focus narrowed(Focus focus, const Excerpt& excerpt, const Blueprint& blueprint);
 
 struct Row {
   enum class Kind : std::uint8_t { step, timer, arrival, loss, crash, fault, gap, violation };
@@ -81,6 +97,8 @@ struct Sequence {
   std::vector<HeldValue> values{};
   std::size_t hidden_messages = 0, rows_left_out = 0;
   DisplayWords words{};
+  /// As in the focus.
+  NodeSet lifelines{};
 };
 
 /// Repeats the run two or three times, up to the end of the focus. Throws CheckFailed if a protocol fails.

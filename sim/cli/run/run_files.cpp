@@ -12,11 +12,7 @@
 namespace netsplit::cli {
 namespace {
 
-constexpr Text kWriteWindow{"write 29s..33s", "escriba 29s..33s"};
-constexpr Text kNoWindow{"that is no window of time", "eso no es un intervalo de tiempo"};
-constexpr Text kEmptyWindow{"the window ends before it begins", "el intervalo acaba antes de empezar"};
-constexpr Text kLateWindow{"the run ends at {}, before the window begins",
-                           "la ejecución acaba a los {}, antes de que empiece el intervalo"};
+constexpr Text kNodeWithoutDiagram{"it applies only to --diagram FILE", "solo se aplica a --diagram ARCHIVO"};
 constexpr Text kWindowOfNothing{"no file is written that it could be of",
                                 "no se escribe ningún archivo al que aplicarlo"};
 constexpr Text kNameFile{"name one: --trace, --svg or an export",
@@ -33,20 +29,7 @@ constexpr Text kWriteLamport{"write --clocks lamport: one number a line",
 /// FROM..UNTIL, as the flag has it; nothing without the flag. Throws BadInput.
 std::optional<TimeWindow> window_of(const Arguments& arguments, const char* flag, SimTime end) {
   const auto text = arguments.value(flag);
-  if (!text) return {};
-  const std::size_t dots = text->find("..");
-  const auto moment = [&](std::string_view part) {
-    const auto parsed = parse_quantity(part, {.wanted = Unit::duration, .allow_negative = false});
-    if (const auto* error = std::get_if<QuantityError>(&parsed))
-      throw BadInput(flag, describe(*error), say(kWriteWindow));
-    return SimTime{duration_of(std::get<Quantity>(parsed))};
-  };
-  if (dots == std::string::npos) throw BadInput(flag, say(kNoWindow), say(kWriteWindow));
-  const std::string_view all = *text;
-  const TimeWindow window{moment(all.substr(0, dots)), moment(all.substr(dots + 2))};
-  if (window.from > window.until) throw BadInput(flag, say(kEmptyWindow), say(kWriteWindow));
-  if (window.from > end) throw BadInput(flag, say(kLateWindow, duration_text(end - kStart)));
-  return window;
+  return text ? std::optional(sequence::read_period(*text, flag, end)) : std::nullopt;
 }
 
 /// Vector clocks of more nodes are refused: with so many a line takes 9 kB, and a million are soon written.
@@ -116,6 +99,10 @@ std::vector<Flag> run_file_flags() {
        "",
        "A..B",
        {"write only this time to the files: 29s..33s", "escribe en los archivos solo ese tiempo: 29s..33s"}});
+  flags.push_back({"--node",
+                   "",
+                   "NODES",
+                   {"the nodes that --diagram draws: a,c..e", "los nodos que dibuja --diagram: a,c..e"}});
   flags.push_back({"--svg-window",
                    "",
                    "A..B",
@@ -130,6 +117,11 @@ RunFiles::RunFiles(const Arguments& arguments, const Simulation& simulation, Lan
       names_(with_plain_names(simulation.shared_blueprint())),
       picture_names_(with_plain_names(simulation.shared_blueprint()), language) {
   const std::optional<TimeWindow> window = window_of(arguments, "--window", simulation.blueprint().end());
+  excerpt_ = {arguments.value("--window").value_or(""), arguments.value("--node").value_or("")};
+  if (arguments.has("--node")) {
+    if (!arguments.has("--diagram")) throw BadInput("--node", say(kNodeWithoutDiagram));
+    sequence::read_nodes(excerpt_.nodes, "--node", simulation.blueprint());
+  }
   open_trace(arguments, window);
   open_picture(arguments, language, window);
   for (const ExportFormat& format : export_formats()) {
@@ -170,8 +162,8 @@ void RunFiles::open_picture(const Arguments& arguments, Language language, std::
 
 sequence::Focus RunFiles::diagram_focus(const Explainer& explainer) const {
   const Scenario& scenario = simulation_.blueprint().scenario;
-  if (watch_) return {.title = scenario.called(), .window = watch_->window, .folds_routine = false};
-  return sequence::usual_focus(explainer, scenario.expectations.size());
+  return narrowed(watch_ ? sequence::Focus{} : sequence::usual_focus(explainer, scenario.expectations.size()),
+                  excerpt_, simulation_.blueprint());
 }
 
 void RunFiles::close() {

@@ -73,6 +73,7 @@ class RunFiles {
   PictureNames picture_names_;
   Observers observers_;
   std::optional<Watch> watch_;
+  sequence::Excerpt excerpt_;
   std::optional<OutputFile> trace_file_;
   std::optional<JsonLines> trace_;
   std::optional<SpaceTime> picture_;
