@@ -283,7 +283,15 @@ std::optional<Json> named_scenario(const std::string& path) {
   std::vector<std::string> known;
   for (const TrialScenario& one : campaign.faults.back().trials) {
     // "pause" and "pause.other" name the first scenario that begins so.
-    if (name.find('.') == std::string::npos || (one.name + ".").starts_with(name + ".")) return one.scenario;
+    if (name.find('.') == std::string::npos || (one.name + ".").starts_with(name + ".")) {
+      const UserText& title = campaign.faults.back().fault.title;
+      Json scenario = one.scenario;
+      if (!title.empty())
+        scenario["title"] = {{"en", title.in(Language::english)}, {"es", title.in(Language::spanish)}};
+      if (scenario.at("/nodes/lease/stack/1/deployment") != nullptr)
+        scenario["words"] = Json::object().add("lease1", "Kubernetes");
+      return scenario;
+    }
     known.push_back(one.name);
   }
   throw BadInput(printable(path), say(kNoSuchSplit, shown(name)), names_of_faults(name, known));
