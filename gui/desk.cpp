@@ -428,6 +428,11 @@ void Desk::set_projector(bool on) {
   Q_EMIT changed(Change::look);
 }
 
+void Desk::set_shows_routine(bool on) {
+  shows_routine_ = on;
+  Q_EMIT changed(Change::look);
+}
+
 void Desk::set_hides_future(bool on) {
   hides_future_ = on;
   Q_EMIT changed(Change::look);

@@ -71,7 +71,7 @@ enum class Change {
   run,        ///< another run, or more of it: recording(), lesson()
   moment,     ///< the state at the playhead: moment()
   selection,  ///< selection(), highlighted()
-  look,       ///< language(), theme(), hides_future()
+  look,       ///< language(), theme(), hides_future(), shows_routine()
 };
 
 /// For a user's text on a button or in a menu, where Qt takes & as the mark of a shortcut.
@@ -111,6 +111,7 @@ class Desk : public QObject {
   const Theme& theme() const { return theme_; }
   /// Panes draw nothing that lies after the playhead.
   bool hides_future() const { return hides_future_; }
+  bool shows_routine() const { return shows_routine_; }
   /// Turns sentences into a QString in the window's language.
   QString text(const Text& text) const;
   /// A lesson has the display names of the scenario's `words`. Other panes keep the names of the file.
@@ -204,6 +205,7 @@ class Desk : public QObject {
   void set_language(Language language);
   void set_projector(bool on);
   void set_hides_future(bool on);
+  void set_shows_routine(bool on);
 
   /// As ask(), for a task that takes the run's explainer too.
   template <class Task, class Done>
@@ -299,7 +301,7 @@ class Desk : public QObject {
   Language language_;
   QPalette system_palette_;
   Theme theme_;
-  bool hides_future_ = false, is_lesson_ = false;
+  bool hides_future_ = false, shows_routine_ = false, is_lesson_ = false;
   QTimer player_;
   /// The last picture of a run that plays.
   QElapsedTimer since_;

@@ -8,6 +8,7 @@
 
 #include "gui/main_window.hpp"
 #include "gui/model/edit/setup.hpp"
+#include "gui/model/scene/scene.hpp"
 #include "gui/panes/chart_pane.hpp"
 #include "gui/panes/compare_pane.hpp"
 #include "gui/run_dialog.hpp"
@@ -146,6 +147,9 @@ void MainWindow::build_pane_actions(QMenu* view) {
   view->addSeparator();
   constexpr Text kChartWindow{"Chart in a window", "Gráfica en una ventana"};
   add(view, kChartWindow, Qt::Key_F9, [this] { show_chart(desk_, *this); });
+  QAction* const routine = add(view, scenes::kRoutineSwitch, {}, [] {});
+  routine->setCheckable(true);
+  connect(routine, &QAction::toggled, this, [this](bool on) { desk_.set_shows_routine(on); });
   constexpr Text kSequenceWindow{"Sequence diagram", "Diagrama de secuencia"};
   add(view, kSequenceWindow, Qt::SHIFT | Qt::Key_F9, [this] { show_sequence(desk_, *this); });
   add(view, sentence::panes_back, {}, [this] { restore_panes(); });

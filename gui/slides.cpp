@@ -6,7 +6,10 @@
 #include <QDialog>
 #include <QFileInfo>
 #include <QImageWriter>
+#include <QLabel>
+#include <QLineEdit>
 #include <QPdfWriter>
+#include <QPointer>
 #include <QScrollArea>
 #include <QSvgGenerator>
 #include <QSvgRenderer>
@@ -84,23 +87,29 @@ class SlideMaker {
     std::string svg;
   };
 
-  SlideMaker(const Desk& desk, SlideKind::Content content)
-      : content_(content), time_(desk.now()), language_(desk.language()), explanation_(desk.explanation()) {}
+  SlideMaker(const Desk& desk, SlideKind::Content content, sequence::Excerpt excerpt = {})
+      : content_(content),
+        time_(desk.now()),
+        language_(desk.language()),
+        explanation_(desk.explanation()),
+        excerpt_(std::move(excerpt)) {}
 
   Made operator()(const Explainer& explainer, Player& player) const {
     using Content = SlideKind::Content;
     const Recording& run = player.recording();
     if (content_ == Content::scene) return {scene_slide(player, time_), {}};
-    if (content_ == Content::stops) return {stop_slides(player, language_), {}};
-    if (content_ == Content::diagram)
+    if (content_ == Content::diagram) {
+      const sequence::Focus focus =
+          explanation_.lines.empty()
+              ? sequence::usual_focus(explainer, run.blueprint->scenario.expectations.size())
+              : sequence::focus_of(explainer, explanation_);
       return {slides_of(sequence_of(explainer.simulation().shared_blueprint(),
-                                    explanation_.lines.empty()
-                                        ? sequence::usual_focus(explainer,
-                                                                run.blueprint->scenario.expectations.size())
-                                        : sequence::focus_of(explainer, explanation_)),
+                                    narrowed(focus, excerpt_, *run.blueprint)),
                         language_),
               {}};
+    }
     const Lesson lesson = make_lesson(run, explainer);
+    if (content_ == Content::stops) return {stop_slides(player, lesson, language_), {}};
     if (content_ == Content::animation) return {.svg = animated_svg(player, lesson, language_)};
     // A smaller sheet gives larger letters.
     return {.svg = lesson.numbers ? numbers::chart_svg(*lesson.numbers, {language_, false, 1120, 630}) : ""};
@@ -111,6 +120,7 @@ class SlideMaker {
   SimTime time_;
   Language language_;
   ShownExplanation explanation_;
+  sequence::Excerpt excerpt_;
 };
 
 PictureFile slide_file(const SlideMaker::Made& made, const QString& ending, Language language) {
@@ -163,6 +173,45 @@ class SlideColumn final : public QWidget {
   pictures::Slides slides_;
 };
 
+/// Return in one of its fields draws the diagram again.
+QWidget* excerpt_form(Desk& desk, QScrollArea& area) {
+  auto* form = new QWidget;
+  auto* row = new QHBoxLayout(form);
+  const auto add_field = [&](const Text& label, const char* name, const char* example) {
+    auto* field = new QLineEdit;
+    field->setObjectName(QLatin1String(name));
+    field->setPlaceholderText(QLatin1String(example));
+    field->setAccessibleName(desk.text(label));
+    row->addWidget(new QLabel(desk.text(label)));
+    row->addWidget(field, 1);
+    return field;
+  };
+  QLineEdit* const period = add_field(sequence::kPeriodLabel, "sequence-period", "29s..33s");
+  QLineEdit* const nodes = add_field(sequence::kNodesLabel, "sequence-nodes", "a, c..e");
+  auto* trouble = new QLabel;
+  trouble->setTextFormat(Qt::PlainText);
+  trouble->setWordWrap(true);
+  row->addWidget(trouble, 3);
+  const auto draw = [&desk, shown = QPointer(&area), period, nodes, trouble] {
+    if (!desk.blueprint()) return;
+    const sequence::Excerpt excerpt{period->text().trimmed().toStdString(),
+                                    nodes->text().trimmed().toStdString()};
+    try {
+      narrowed({}, excerpt, *desk.blueprint());
+    } catch (const BadInput& error) {
+      return trouble->setText(QString::fromStdString(error.problems().to_text(desk.language())).trimmed());
+    }
+    trouble->clear();
+    desk.ask_explainer(SlideMaker(desk, SlideKind::Content::diagram, excerpt),
+                       [&desk, shown](SlideMaker::Made made) {
+                         if (shown) shown->setWidget(new SlideColumn(desk, std::move(made.slides)));
+                       });
+  };
+  for (QLineEdit* const field : {period, nodes})
+    QObject::connect(field, &QLineEdit::returnPressed, form, draw);
+  return form;
+}
+
 }  // namespace
 
 void make_slide_file(Desk& desk, const SlideKind& kind, const QString& path,
@@ -212,6 +261,7 @@ void show_sequence(Desk& desk, QWidget& window) {
     area->setWidget(new SlideColumn(desk, std::move(made.slides)));
     auto* layout = new QVBoxLayout(dialog);
     layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(excerpt_form(desk, *area));
     layout->addWidget(area);
     dialog->resize(kSlidePixels.scaled(window.size() * 0.95, Qt::KeepAspectRatio));
     dialog->show();

@@ -173,7 +173,12 @@ void TimeBar::refresh(Change change) {
   update();
 }
 
-double TimeBar::x(SimTime t) const { return left_ + strip_->x(t, width() - left_ - kMargin); }
+TimeView TimeBar::view() const {
+  const SimTime end = strip_->recording().end(), early = desk().rival() ? end : axis_end(desk().stops(), end);
+  return {TimeScale::linear(desk().now() < early ? early : end), width() - left_ - kMargin};
+}
+
+double TimeBar::x(SimTime t) const { return left_ + view().x(t); }
 
 void TimeBar::paintEvent(QPaintEvent*) {
   QPainter painter(this);
@@ -200,7 +205,7 @@ void TimeBar::paintEvent(QPaintEvent*) {
     bool is_now = false;
     for (const auto& [begin, end, nature] : row.spans) {
       // What is wrong is seen when it comes about: the class is asked about it before.
-      if (!row.is_step && begin > desk().now()) continue;
+      if (begin > (row.is_step ? view().scale().end() : desk().now())) continue;
       const SimTime until = row.is_step ? end : std::min(end, desk().now());
       const bool is_harm = nature == StepNature::fault;
       const QColor edge = is_harm ? theme.bad() : theme.selected();
@@ -229,8 +234,7 @@ void TimeBar::draw_axis(QPainter& painter, double top, double bottom) const {
   const auto wide_of = [&](const std::string& text) {
     return metrics.horizontalAdvance(QString::fromStdString(text));
   };
-  const TimeView view(TimeScale::linear(strip_->recording().end()), width() - left_ - kMargin);
-  for (const AxisTick& tick : fitting_ticks(view, wide_of, 4 * wide_of("0"), desk().language())) {
+  for (const AxisTick& tick : fitting_ticks(view(), wide_of, 4 * wide_of("0"), desk().language())) {
     const double at = left_ + tick.x, wide = wide_of(tick.label) + 2;
     painter.setPen(QPen(theme.colour(theme.projector ? Paint::border : Paint::sunken), 1));
     painter.drawLine(QPointF(at, top), QPointF(at, bottom + 2));
@@ -287,7 +291,7 @@ std::vector<double> TimeBar::stop_places() const {
 }
 
 void TimeBar::go_to(double x) {
-  if (strip_) desk().seek(strip_->time(x - left_, width() - left_ - kMargin));
+  if (strip_) desk().seek(view().time(x - left_));
 }
 
 void TimeBar::mousePressEvent(QMouseEvent* event) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "gui/model/diagram/strip.hpp"
+#include "gui/model/diagram/time_view.hpp"
 #include "gui/model/recording/step_kind.hpp"
 #include "gui/pane.hpp"
 
@@ -51,6 +52,7 @@ class TimeBar final : public Pane {
   Theme theme() const;
   int row_height() const { return theme().text_size() + (is_close_ ? 3 : rows_.size() > 3 ? 5 : 10); }
   int axis_height() const { return theme().small_text_size() + 10; }
+  TimeView view() const;
   double x(SimTime t) const;
   void go_to(double x);
   void draw_axis(QPainter& painter, double top, double bottom) const;

@@ -306,7 +306,19 @@ std::string LiveRun::diagram(const Json& question) {
           ? sequence::focus_of(run, run.explain(subject_in(question, replay_->lesson)))
           : sequence::usual_focus(run, replay_->expected.size());
   ReplayJson out;
-  write_diagram(sequence_of(run.simulation().shared_blueprint(), focus), out);
+  const auto typed = [&](const char* key) {
+    const Json* const text = question.find(key);
+    return text != nullptr && text->is_string() ? text->text() : std::string();
+  };
+  try {
+    write_diagram(
+        sequence_of(run.simulation().shared_blueprint(),
+                    narrowed(focus, {typed("period"), typed("nodes")}, run.simulation().blueprint())),
+        out);
+  } catch (const BadInput& error) {
+    return complaint("trouble", {error.problems().to_text(Language::english),
+                                 error.problems().to_text(Language::spanish)});
+  }
   return out.take();
 }
 

@@ -222,7 +222,7 @@ Replay make_replay(Player& player, ReplayOptions options, const std::function<vo
   replay.opening = std::clamp(replay.options.at.value_or(opening_of(recording, replay.bookmarks)),
                               replay.from, replay.until);
   take_tables(player, replay);
-  replay.pictures = ReplayScenes(recording);
+  replay.pictures = ReplayScenes(recording, replay.flights);
   take_looks(player, replay, progress);
   return replay;
 }

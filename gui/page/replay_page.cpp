@@ -99,6 +99,7 @@ class Page {
     out_.key("command").text(command_of(replay_));
     out_.key("from").time(replay_.from);
     out_.key("until").time(replay_.until);
+    out_.key("earlyAxis").time(axis_end(replay_.bookmarks, replay_.until));
     out_.key("opening").time(replay_.opening);
     out_.key("messagesFrom").time(replay_.messages_from);
     out_.key("messagesUntil").time(replay_.messages_until);
@@ -169,7 +170,8 @@ class Page {
       if (band.kind != Band::Kind::fault) continue;
       const UserText title = fault_title(band.fault, blueprint_);
       out_.open('[').text(title).text(
-          scope_beside(title, fault_scope(band.fault, blueprint_, band.occurrence)));
+          with_sides_in_words(scope_beside(title, fault_scope(band.fault, blueprint_, band.occurrence)),
+                              band.fault, blueprint_, band.occurrence));
       out_.time(band.begin).time(band.end);
       out_.number(static_cast<int>(nature_of(band.fault, blueprint_)));
       const bool is_last =

@@ -42,6 +42,14 @@ std::string shape_json(const scenes::Shape& shape, NodeId opened_by = kNobody) {
   return out.close(']').take();
 }
 
+/// Both languages, and then their red parts if there are any.
+std::string text_json(const UserText& text, const UserText& stressed) {
+  ReplayJson out;
+  out.open('[').text(text.in(Language::english)).text(text.in(Language::spanish));
+  if (!stressed.empty()) out.text(stressed.en).text(stressed.es);
+  return out.close(']').take();
+}
+
 std::string stage_json(const scenes::Stage& stage, const scenes::Cast& cast) {
   ReplayJson out;
   out.open('{').key("size").open('[');
@@ -72,17 +80,21 @@ void write_numbers(const Numbers& numbers, ReplayJson& out) {
 
 }  // namespace
 
-ReplayScenes::ReplayScenes(const Recording& recording) {
+ReplayScenes::ReplayScenes(const Recording& recording, const std::vector<Flight>& flights) {
   for (const scenes::Room& room : {kWidePage, kNarrowPage})
     if (auto scene = scenes::Scene::of(recording, room))
       films_.push_back({std::move(*scene), room == kNarrowPage});
-  for (const std::string& name : recording.message_names)
-    shown_messages_.push_back(films_.empty() || films_.front().scene.shows_message(name));
+  for (const Flight& flight : flights)
+    if (!films_.empty())
+      message_uses_ += fmt::to_string(static_cast<int>(films_.front().scene.cast().use_of(flight)));
 }
 
 void ReplayScenes::take(SimTime t, const Moment& moment) {
   for (Film& film : films_) take(film, moment);
-  if (!films_.empty()) times_.push_back(t);
+  if (films_.empty()) return;
+  times_.push_back(t);
+  const scenes::Caption caption = films_.front().scene.caption(moment);
+  captions_.push_back(texts_.number_of(text_json(caption.says, caption.stressed)));
 }
 
 void ReplayScenes::take(Film& film, const Moment& moment) {
@@ -95,7 +107,7 @@ void ReplayScenes::take(Film& film, const Moment& moment) {
     for (const scenes::Shape& shape : shapes) {
       const std::uint32_t number = film.shapes.number_of(shape_json(shape, opened_by));
       if (number == now.size()) now.emplace_back();
-      now[number] = texts_.number_of(ReplayJson().literal(shape.text).take());
+      now[number] = texts_.number_of(text_json(shape.text, shape.stressed));
       if (shape.kind == scenes::Shape::Kind::icon) icons_.insert(shape.icon);
     }
   };
@@ -147,7 +159,8 @@ void ReplayScenes::write(ReplayJson& out) const {
         .text(paths_of(icon).filled)
         .close(']');
   texts_.write(out.close('}').key("texts"));
-  write_numbers(shown_messages_, out.key("shownMessages"));
+  out.key("messageUses").text(message_uses_);
+  write_numbers(captions_, out.key("captions"));
   out.close('}');
 }
 

@@ -16,7 +16,8 @@ namespace netsplit::gui {
 class ReplayScenes {
  public:
   ReplayScenes() = default;
-  explicit ReplayScenes(const Recording& recording);
+  /// `flights` are those of the page.
+  ReplayScenes(const Recording& recording, const std::vector<Flight>& flights);
 
   /// Records the pictures that apply from `t` on. Requires ascending times.
   void take(SimTime t, const Moment& moment);
@@ -41,8 +42,10 @@ class ReplayScenes {
   JsonPieces texts_;
   std::set<Icon> icons_;
   std::vector<SimTime> times_;
-  /// By the position of its name: whether a message is drawn.
-  std::vector<bool> shown_messages_;
+  /// By frame: a position among the texts.
+  std::vector<std::uint32_t> captions_;
+  /// By flight: its MessageUse, as a digit.
+  std::string message_uses_;
 };
 
 /// The badges of a page's nodes over time, for a screen reader and for a tool tip.

@@ -2,8 +2,10 @@
 
 #include "gui/model/playback/long_run_words.hpp"
 #include "gui/model/playback/quiz_words.hpp"
+#include "gui/model/scene/scene.hpp"
 #include "gui/page/replay_page.hpp"
 #include "sim/course/words.hpp"
+#include "sim/sequence/sequence.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -19,6 +21,10 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"chart", {"Chart", "Gráfica"}},
     {"forms", {"All settings and faults", "Todos los ajustes y fallos"}},
     {"diagram", {"Sequence diagram", "Diagrama de secuencia"}},
+    {"diagramPeriod", sequence::kPeriodLabel},
+    {"diagramNodes", sequence::kNodesLabel},
+    {"drawDiagram", {"Draw", "Dibujar"}},
+    {"routine", scenes::kRoutineSwitch},
     {"closeDiagram", {"Close", "Cerrar"}},
     {"saveDiagram", {"Save as SVG", "Guardar como SVG"}},
     {"chartLater", kChartAfterRun},

@@ -95,6 +95,12 @@ void MapPainter::draw_tokens() {
       lorries.emplace_back(scene_.spot_of(token, flight, lorry_length(bytes)), bytes);
       continue;
     }
+    if (scene_.is_dot(flight) && !only_dots) {
+      painter_.setPen(QPen(theme_.colour(Paint::canvas), 1.5));
+      painter_.setBrush(theme_.colour(Paint::accent));
+      painter_.drawEllipse(spot.at, 0.9 * size, 0.9 * size);
+      continue;
+    }
     const QColor colour = theme_.message(flight.name);
     if (only_dots) {
       painter_.setPen(Qt::NoPen);

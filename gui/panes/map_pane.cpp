@@ -88,11 +88,12 @@ void MapPane::refresh(Change change) {
     chosen.erase(std::remove_if(chosen.begin(), chosen.end(), [&](NodeId n) { return n.value >= nodes; }),
                  chosen.end());
   }
-  // A screen reader reads the node that Tab selects.
+  // A screen reader reads the node that Tab selects, or else the caption.
   const NodeId selected = desk().selection().node;
-  if (selected == kNobody) setAccessibleDescription({});
-  else if (!desk().is_playing() && isVisible() && scene().has_moment() && selected.index() < scene_.count())
-    setAccessibleDescription(words_of(selected));
+  if (!desk().is_playing() && isVisible() && scene().has_moment())
+    setAccessibleDescription(selected.index() < scene_.count()
+                                 ? words_of(selected)
+                                 : desk().text(scene_.cards()->caption(scene_.moment()).says));
   update();
 }
 

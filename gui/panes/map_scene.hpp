@@ -79,6 +79,10 @@ class MapScene {
   /// Positions of the names of those that are in sight in a shape and colour of their own, ascending: not of
   /// what a node sends to itself, of what was lost or lies under another, nor of what is drawn large.
   std::vector<std::uint16_t> token_names() const;
+  /// Its line has its name, so it needs no shape of its own. Requires a moment.
+  bool is_dot(const Flight& flight) const {
+    return is_for_class() && cards_->cast().use_of(flight) == scenes::MessageUse::on_line;
+  }
   struct Spot {
     QPointF at;
     /// The direction of its way, in degrees; 0 is to the right.

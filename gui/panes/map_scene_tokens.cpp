@@ -23,14 +23,17 @@ void MapScene::find_tokens(const Desk& desk) {
   tokens_ = tokens_at(*recording_, desk.now(), linger, kMostTokens);
   // Over a topology a queue's packets are not those between its two nodes alone.
   if (topology_of(*blueprint_) == nullptr) leave_out_waiting(tokens_, *recording_, moment_->queues);
-  if (is_for_class()) slow_down(tokens_, *recording_, desk.now(), linger);
+  const auto is_shown = [&](const Flight& flight) {
+    const scenes::MessageUse use = cards_->cast().use_of(flight);
+    return use >= scenes::MessageUse::shown || (use == scenes::MessageUse::routine && desk.shows_routine());
+  };
+  if (is_for_class()) slow_down(tokens_, *recording_, desk.now(), linger, is_shown);
   const std::vector<std::uint32_t>& card_of = cards_->cast().card_of;
   std::erase_if(tokens_, [&](const Token& token) {
     const Flight& flight = recording_->flights[token.flight];
     if (!is_drawn(flight.from) || !is_drawn(flight.to) || at(flight.from) == at(flight.to)) return true;
     if (!is_for_class()) return false;
-    if (!stage_->has_route(card_of[flight.from.index()], card_of[flight.to.index()]) ||
-        !cards_->shows_message(recording_->message_names[flight.name]))
+    if (!stage_->has_route(card_of[flight.from.index()], card_of[flight.to.index()]) || !is_shown(flight))
       return true;
     // A message without a route has taken no link, and its cross would blame a healthy one.
     if (flight.drop == Drop::no_route) return true;
@@ -115,7 +118,9 @@ std::vector<std::uint16_t> MapScene::token_names() const {
   for (std::size_t i = tokens_.size(); i-- > 0;) {
     const Token& token = tokens_[i];
     const Flight& flight = recording_->flights[token.flight];
-    if (token.is_lost || flight.from == flight.to || recording_->bytes_of(flight) >= kLargeMessage) continue;
+    if (token.is_lost || is_dot(flight) || flight.from == flight.to ||
+        recording_->bytes_of(flight) >= kLargeMessage)
+      continue;
     if (may_cover) {
       const QPointF spot = spot_of(token, flight).at;
       const bool is_covered = std::any_of(above.begin(), above.end(),

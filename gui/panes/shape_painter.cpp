@@ -54,11 +54,22 @@ void ShapePainter::paint_text(const scenes::Shape& shape) {
   const QPointF start(box.left() + (box.width() - width) * static_cast<int>(lettering.align) / 2,
                       box.center().y() + 0.35 * font.pixelSize());
   painter_.setFont(font);
-  if (width == natural) return painter_.drawText(start, text);
+  const QString red =
+      QString::fromStdString(view_.language == Language::spanish ? shape.stressed.es : shape.stressed.en);
+  const qsizetype place = red.isEmpty() ? -1 : text.indexOf(red);
+  if (width == natural && place < 0) return painter_.drawText(start, text);
   painter_.save();
   painter_.translate(start);
   painter_.scale(width / natural, 1);
-  painter_.drawText(QPointF(), text);
+  painter_.drawText(QPointF(), place < 0 ? text : text.left(place));
+  if (place >= 0) {
+    const auto at = [&](qsizetype letters) {
+      return QPointF(QFontMetricsF(font).horizontalAdvance(text.left(letters)), 0);
+    };
+    painter_.drawText(at(place + red.size()), text.mid(place + red.size()));
+    painter_.setPen(theme_.colour(Paint::harm));
+    painter_.drawText(at(place), red);
+  }
   painter_.restore();
 }
 

@@ -28,6 +28,7 @@ enum class Paint : std::uint8_t {
   side2_soft,
   side3,
   side3_soft,
+  wait_fill,
   none
 };
 
@@ -49,7 +50,7 @@ inline constexpr PaintColours kPaints[] = {
     {"wait-soft", 0xfce9b6, 0x403416},   {"side1", 0x7040be, 0xc5a8fa},
     {"side1-soft", 0xeee8fa, 0x292243},  {"side2", 0x096e69, 0x68d6cb},
     {"side2-soft", 0xdff1ef, 0x133335},  {"side3", 0x1b5e98, 0x86c3f5},
-    {"side3-soft", 0xdfecf8, 0x162d44},
+    {"side3-soft", 0xdfecf8, 0x162d44},  {"wait-fill", 0xd9930d, 0xd9930d},
 };
 
 }  // namespace netsplit

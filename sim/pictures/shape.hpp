@@ -43,6 +43,8 @@ struct Shape {
   Path points{};
   /// The node whose card it belongs to, or kNobody.
   NodeId node = kNobody;
+  /// A part of `text` that has the colour of harm.
+  UserText stressed{};
 };
 using Shapes = std::vector<Shape>;
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/base/escape.hpp"
 #include "sim/base/svg.hpp"
 #include "sim/scenario/problem.hpp"
 
@@ -35,8 +36,15 @@ std::string svg_text(const Shape& shape, Language language) {
   const Point at{shape.box.x + shape.box.width * align / 2, shape.box.middle().y + 0.35 * letters.size};
   const svg::Font font{letters.size, ink, letters.is_bold, kAnchors[align]};
   const double share = shape.box.width / text_width({words, words}, letters);
-  const std::string text = share >= 1 ? svg::text({at.x, at.y}, words, font)
-                                      : transformed(at, {share, 1}, svg::text({}, words, font));
+  std::string text = share >= 1 ? svg::text({at.x, at.y}, words, font)
+                                : transformed(at, {share, 1}, svg::text({}, words, font));
+  if (const std::string red =
+          xml_escaped(printable(language == Language::spanish ? shape.stressed.es : shape.stressed.en));
+      !red.empty())
+    if (const std::size_t place = text.rfind(red, text.rfind("</text>") - red.size());
+        place != std::string::npos)
+      text.replace(place, red.size(),
+                   fmt::format("<tspan fill=\"{}\">{}</tspan>", svg_colour(Paint::harm), red));
   return letters.is_struck ? "<g text-decoration=\"line-through\">" + text + "</g>" : text;
 }
 

@@ -7,63 +7,81 @@
 #include <string>
 #include <utility>
 
+#include "gui/model/badges/badge_parts.hpp"
 #include "gui/model/badges/state_badge_facts.hpp"
-#include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/base/size_text.hpp"
 #include "sim/node/badge.hpp"
-#include "sim/run/setup/field_text.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {
 
 constexpr Text kBadgeMoreRows{"and {} more", "y {} más"};
-constexpr Text kBadgeOfPlaces{"{0} of {1}", "{0} de {1}"};
 constexpr Text kBadgePercent{"{} %", "{} %"};
-constexpr Text kBadgeNodes{"{} nodes", "{} nodos"};
 
-/// A longer list of nodes is only counted. In bytes.
-constexpr std::size_t kLongestNames = 9;
-/// The bar of a queue without a limit has at least this many places.
-constexpr std::uint64_t kLeastPlaces = 16;
+constexpr std::size_t kMostTimedNodes = 48;
 
-/// The layers whose badges a group shows, from the bottom up. A protocol that uses services hides the layers
-/// below it, which only serve it. So does one that places things. A supervisor is never hidden that way.
-std::vector<LayerId> badge_layers(const GroupWiring& group, const Blueprint& blueprint) {
-  std::vector<LayerId> layers;
-  for (std::uint16_t h = group.height; h-- > 0;) {
+bool has_body(const Badge& badge) {
+  return !badge.values().empty() || badge.bar() || !badge.rows().empty() ||
+         !badge.entries_heading().empty() || badge.digest() || badge.queue() || badge.writes() ||
+         !badge.residents_noun().empty() || !badge.parts().empty();
+}
+
+Badge read_badge(const Simulation& simulation, NodeId node, LayerId layer) {
+  const Blueprint& blueprint = simulation.blueprint();
+  const LayerWiring& wiring = blueprint.wiring->layers[layer.index()];
+  const Population& population = simulation.stacks().population(layer);
+  const std::uint32_t local = node.value - wiring.first.value;
+  BadgeNode facts{node, simulation.nodes().local(node, simulation.now()), population.config(local)};
+  // This takes a pass over the timers of all nodes, and tiles show no timers.
+  if (blueprint.scenario.node_count() <= kMostTimedNodes)
+    simulation.timers().for_each(
+        *blueprint.wiring, blueprint.wiring->groups[wiring.group.index()], node,
+        [&](LayerId owner, std::uint8_t timer, const ArmedTimer& armed, std::uint32_t) {
+          if (owner == layer) facts.timers.emplace_back(timer, armed.deadline);
+        });
+  Badge badge(std::move(facts));
+  blueprint.protocols[layer.index()]->badge(population.observed(local), badge);
+  return badge;
+}
+
+/// A protocol that uses services hides the layers below it, which only serve it. So does one that places
+/// things. A supervisor is never hidden that way. A paused node keeps its state, and a crashed one keeps its
+/// last state until it restarts.
+std::vector<LayerBadge> read_badges(const Simulation& simulation, NodeId node) {
+  const Blueprint& blueprint = simulation.blueprint();
+  std::vector<LayerBadge> layers;
+  if (simulation.nodes().status(node) == NodeStatus::absent) return layers;
+  const GroupId id = blueprint.group_of[node.index()];
+  const GroupWiring& group = blueprint.wiring->groups[id.index()];
+  const bool is_member = std::ranges::any_of(
+      blueprint.scenario.groups[id.index()].stack,
+      [](const StackEntry& entry) { return entry.protocol->appearance.role == NodeRole::member; });
+  bool is_hidden = false;
+  for (auto h = std::min<std::size_t>(group.height, simulation.nodes().stopped_from(node)); h-- > 0;) {
     const LayerId layer{static_cast<std::uint16_t>(group.bottom.value + h)};
     const ProtocolInfo& protocol = *blueprint.protocols[layer.index()];
-    if (!is_subject(layer, blueprint)) continue;
-    if (protocol.badge != nullptr) layers.insert(layers.begin(), layer);
-    if (std::ranges::count(blueprint.scenario.shown_protocols, protocol.name) > 0) continue;
-    if ((protocol.badge != nullptr && !protocol.uses.empty()) ||
-        std::ranges::any_of(protocol.views, [](const ViewInfo& v) { return v.kind == ViewKind::placement; }))
-      break;
+    const bool is_named = std::ranges::count(blueprint.scenario.shown_protocols, protocol.name) > 0;
+    if (is_member && !is_named && protocol.appearance.role == NodeRole::client) continue;
+    const bool is_shown = is_subject(layer, blueprint) && (!is_hidden || protocol.supervises);
+    if (protocol.badge != nullptr)
+      layers.insert(layers.begin(), {read_badge(simulation, node, layer), is_shown});
+    if (!is_shown || is_named) continue;
+    const bool has_content =
+        protocol.badge != nullptr && (has_body(layers.front().badge) || protocol.is_supporting);
+    is_hidden = (has_content && !protocol.uses.empty()) ||
+                std::ranges::count(protocol.views, ViewKind::placement, &ViewInfo::kind) > 0;
   }
-  if (group.height == 0) return layers;
-  const ProtocolInfo& bottom = *blueprint.protocols[group.bottom.index()];
-  if (bottom.supervises && bottom.badge != nullptr && is_subject(group.bottom, blueprint) &&
-      std::ranges::count(layers, group.bottom) == 0)
-    layers.insert(layers.begin(), group.bottom);
   return layers;
 }
 
-/// A paused node keeps its state, and a crashed one keeps its last state until it restarts.
-std::vector<Badge> read_badges(const Simulation& simulation, NodeId node) {
+bool is_vacant(NodeId node, const std::vector<LayerBadge>& layers, const Simulation& simulation) {
   const Blueprint& blueprint = simulation.blueprint();
-  std::vector<Badge> badges;
-  if (simulation.nodes().status(node) == NodeStatus::absent) return badges;
-  const GroupWiring& group = blueprint.wiring->groups[blueprint.group_of[node.index()].index()];
-  for (const LayerId layer : badge_layers(group, blueprint)) {
-    const LayerWiring& wiring = blueprint.wiring->layers[layer.index()];
-    if (wiring.height >= simulation.nodes().stopped_from(node)) break;
-    blueprint.protocols[layer.index()]->badge(
-        simulation.stacks().population(layer).observed(node.value - wiring.first.value),
-        badges.emplace_back());
-  }
-  return badges;
+  return simulation.nodes().stopped_from(node) == 1 && layers.size() == 1 &&
+         !has_body(layers.front().badge) &&
+         blueprint.scenario.groups[blueprint.group_of[node.index()].index()]
+             .stack.front()
+             .protocol->supervises;
 }
 
 void append_badge(StateBadge& badge, const StateBadge& part) {
@@ -80,10 +98,11 @@ void append_badge(StateBadge& badge, const StateBadge& part) {
 /// Turns the badges of all nodes into lines. Gaps and the scale of bars depend on the other nodes.
 class BadgeWriter {
  public:
-  BadgeWriter(const std::vector<std::vector<Badge>>& badges, const Blueprint& blueprint)
+  BadgeWriter(const std::vector<std::vector<LayerBadge>>& badges, const Blueprint& blueprint)
       : blueprint_(blueprint) {
-    for (const std::vector<Badge>& of_node : badges)
-      for (const Badge& badge : of_node) take_scales(badge);
+    for (const std::vector<LayerBadge>& of_node : badges)
+      for (const LayerBadge& layer : of_node)
+        if (layer.is_shown) take_scales(layer.badge);
     for (auto& [name, orders] : orders_) {
       std::ranges::sort(orders);
       orders.erase(std::unique(orders.begin(), orders.end()), orders.end());
@@ -110,7 +129,7 @@ class BadgeWriter {
       if (value.kind == Kind::harm && value.value.unit == Unit::none)
         made.lines.back().count = static_cast<std::uint64_t>(value.value.number);
     }
-    made.shape.has_scene_line = made.digest || made.is_stock;
+    made.shape.has_scene_line = made.digest || (made.is_stock && badge.residents_noun().empty());
     return made;
   }
 
@@ -119,29 +138,20 @@ class BadgeWriter {
     if (const auto& bar = badge.bar(); bar && bar->capacity == 0)
       unlimited_places_ = std::max(unlimited_places_, std::bit_ceil(bar->count));
     for (const BadgeRow& row : badge.rows())
-      for (const BadgeEntry& entry : row.entries)
-        if (row.received_up_to) orders_[words(row.name).en].push_back(entry.order);
+      for (const BadgeEntry& entry : row.entries) {
+        if (!row.received_up_to) continue;
+        orders_[words(row.name).en].push_back(entry.order);
+        if (entry.text.size() > widest_.size()) widest_ = entry.text;
+      }
   }
 
-  UserText words(const Value& value) const {
-    if (value.type == ValueType::number && value.unit == Unit::duration)
-      return both(to_three_digits(Duration{value.number}));
-    if (value.type == ValueType::number && value.unit == Unit::bytes)
-      return rounded_size(Bytes{value.number});
-    if (value.type == ValueType::nodes && !value.nodes.empty()) {
-      const std::string names = short_nodes(value.nodes, blueprint_);
-      return value.nodes.size() == 1 || names.size() <= kLongestNames ? both(names)
-                                                                      : say(kBadgeNodes, value.nodes.size());
-    }
-    return {words_of(value, blueprint_, Language::english), words_of(value, blueprint_, Language::spanish)};
-  }
+  UserText words(const Value& value) const { return badge_words(value, blueprint_); }
 
   void add_bar(const Badge::Bar& bar, StateBadge& made) const {
     made.shape = {.lines = 2, .has_bar = true};
     const UserText number = words(Value::count(static_cast<std::int64_t>(bar.count)));
     const UserText count = bar.is_percent ? say(kBadgePercent, number) : number;
-    const UserText taken =
-        bar.capacity == 0 || bar.is_percent ? count : say(kBadgeOfPlaces, count, bar.capacity);
+    const UserText taken = bar.capacity == 0 || bar.is_percent ? count : say(kOfPlaces, count, bar.capacity);
     made.is_stock = bar.is_stock;
     made.lines.push_back({BadgeLine::Kind::count, say(bar.label), taken});
     made.lines.push_back({.kind = BadgeLine::Kind::bar,
@@ -155,7 +165,7 @@ class BadgeWriter {
   void add_table(const Badge& badge, bool has_headings, StateBadge& made) const {
     made.shape = {.lines = Badge::kMostRows,
                   .is_table = badge.digest() || std::ranges::any_of(badge.rows(), [](const BadgeRow& row) {
-                                return !row.entries.empty();
+                                return !row.entries.empty() && row.name != Value::text("");
                               })};
     if (has_headings) {
       ++made.shape.lines;
@@ -168,28 +178,41 @@ class BadgeWriter {
     made.lines.push_back({BadgeLine::Kind::heading, say(kBadgeMoreRows, badge.rows_left_out())});
   }
 
+  static BadgeItem item_of(const BadgeEntry& entry, std::optional<std::int64_t> colour) {
+    using Look = BadgeItem::Look;
+    return {.text = entry.text.empty() ? " " : entry.text,
+            .version = entry.order,
+            .shown = both(entry.text),
+            .look = !entry.is_settled ? Look::unsettled
+                    : colour          ? Look::settled
+                                      : Look::plain,
+            .colour = colour.value_or(0)};
+  }
+
   BadgeLine line_of(const BadgeRow& row) const {
     BadgeLine line{.kind = row.received_up_to                 ? BadgeLine::Kind::log
                            : row.entries.empty() && row.value ? BadgeLine::Kind::value
                                                               : BadgeLine::Kind::set,
-                   .label = words(row.name),
+                   .label = row.name == Value::text("") ? UserText{} : words(row.name),
                    .value = row.value ? words(*row.value) : UserText{},
                    .earlier = row.earlier};
     if (!row.received_up_to) {
-      for (const BadgeEntry& entry : row.entries) line.entries.push_back({entry.text, entry.order});
+      for (const BadgeEntry& entry : row.entries) line.entries.push_back(item_of(entry, entry.colour));
       return line;
     }
     line.earlier += row.entries.size();
+    line.widest = widest_;
     const auto latest = orders_.find(line.label.en);
     if (latest == orders_.end()) return line;
     // An entry that the node has received and no longer has was purged. It is no gap.
     for (const std::int64_t order : latest->second) {
       const auto own = std::ranges::find(row.entries, order, &BadgeEntry::order);
       if (own != row.entries.end()) {
-        line.entries.push_back({own->text.empty() ? " " : own->text, order});
+        line.entries.push_back(item_of(
+            *own, own->colour.value_or(row.name.nodes.empty() ? 0 : row.name.nodes.front().value + 1)));
         --line.earlier;
       } else if (order > *row.received_up_to) {
-        line.entries.emplace_back();
+        line.entries.push_back({.look = BadgeItem::Look::missing});
       }
     }
     return line;
@@ -197,6 +220,7 @@ class BadgeWriter {
 
   const Blueprint& blueprint_;
   std::uint64_t unlimited_places_ = kLeastPlaces;
+  std::string widest_;
   /// By the name of a log's row: the last entries that any node has, ascending.
   std::map<std::string, std::vector<std::int64_t>> orders_;
 };
@@ -212,7 +236,8 @@ std::vector<BadgeLine> main_lines(const std::vector<BadgeLine>& lines, std::size
   using Kind = BadgeLine::Kind;
   std::vector<BadgeLine> values = lines;
   std::erase_if(values, [](const BadgeLine& line) {
-    return line.kind != Kind::value && line.kind != Kind::count && line.kind != Kind::harm;
+    const bool is_chip = line.kind == Kind::set && line.label.empty() && line.look == BadgeItem::Look::plain;
+    return !is_chip && line.kind != Kind::value && line.kind != Kind::count && line.kind != Kind::harm;
   });
   // The first value labels a bar. Without a bar, a single line goes to a harm.
   const auto harm = std::ranges::find(values, Kind::harm, &BadgeLine::kind);
@@ -225,27 +250,37 @@ std::vector<BadgeLine> main_lines(const std::vector<BadgeLine>& lines, std::size
 
 bool has_badges(const Blueprint& blueprint) {
   return blueprint.scenario.node_count() <= kMostBadgeNodes &&
-         std::ranges::any_of(blueprint.wiring->groups, [&](const GroupWiring& group) {
-           return !badge_layers(group, blueprint).empty();
-         });
+         std::ranges::any_of(blueprint.protocols,
+                             [](const auto& protocol) { return protocol->badge != nullptr; });
+}
+
+bool is_background(GroupId group, const Blueprint& blueprint) {
+  bool supports = false;
+  for (const StackEntry& entry : blueprint.scenario.groups[group.index()].stack) {
+    if (std::ranges::count(blueprint.scenario.shown_protocols, entry.protocol->name) > 0) return false;
+    supports = supports || entry.protocol->is_supporting;
+  }
+  return supports;
 }
 
 std::vector<StateBadge> state_badges(const Simulation& simulation) {
   const Blueprint& blueprint = simulation.blueprint();
   if (!has_badges(blueprint)) return {};
   const std::uint32_t count = blueprint.scenario.node_count();
-  std::vector<std::vector<Badge>> read(count);
+  std::vector<std::vector<LayerBadge>> read(count);
   for (std::uint32_t n = 0; n < count; ++n) read[n] = read_badges(simulation, NodeId{n});
   const BadgeWriter writer(read, blueprint);
   const std::vector<std::vector<BadgeLine>> facts = node_facts(simulation);
   std::vector<StateBadge> badges(count);
   for (std::uint32_t n = 0; n < count; ++n) {
-    if (read[n].empty()) continue;
     StateBadge& badge = badges[n];
+    badge.is_vacant = is_vacant(NodeId{n}, read[n], simulation);
+    const auto first = std::ranges::find_if(read[n], &LayerBadge::is_shown);
+    if (first == read[n].end()) continue;
     // A table begins with its headings.
-    if (read[n].front().entries_heading().empty())
-      badge = {.lines = facts[n], .shape = {.lines = facts[n].size()}};
-    for (const Badge& part : read[n]) append_badge(badge, writer.write(part));
+    if (first->badge.entries_heading().empty()) append_badge(badge, {facts[n], {.lines = facts[n].size()}});
+    for (const LayerBadge& layer : read[n])
+      if (layer.is_shown) append_badge(badge, writer.write(layer.badge));
     if (const auto cores = cores_line(simulation, NodeId{n})) append_badge(badge, {{*cores}, {.lines = 1}});
     if (simulation.nodes().is_up(NodeId{n})) continue;
     badge.digest.reset();
@@ -257,6 +292,7 @@ std::vector<StateBadge> state_badges(const Simulation& simulation) {
     // Other nodes take over a stock, so mark_changes() shows it only until the next stop.
     if (badge.is_stock) badge = {};
   }
+  add_parts(read, simulation, badges);
   return badges;
 }
 

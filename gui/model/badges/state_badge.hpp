@@ -20,31 +20,100 @@ struct BadgeItem {
   std::string text;
   std::int64_t version = 0;
   enum class Change : std::uint8_t { none, added, removed } change = Change::none;
-  /// `text` with the display names. A card sets it.
+  /// The words of its cell. Default: `text`.
   UserText shown{};
+  enum class Look : std::uint8_t {
+    plain,
+    settled,
+    unsettled,
+    missing,
+    harm,
+    resident,
+    homeless
+  } look = Look::plain;
+  /// Only for a settled or an unsettled entry.
+  std::int64_t colour = 0;
   friend bool operator==(const BadgeItem&, const BadgeItem&) = default;
+};
+
+struct QueueLook {
+  std::uint64_t length = 0, places = 0, in_service = 0, workers = 0, served = 0, refused = 0;
+  /// It has refused a request in the last second.
+  bool is_refusing = false;
+  friend bool operator==(const QueueLook&, const QueueLook&) = default;
+};
+
+struct TimerLook {
+  /// With its article.
+  UserText label;
+  /// 0 < left <= length.
+  Duration left{0}, length{0};
+  BadgeTimer::Kind kind = BadgeTimer::Kind::bar;
+  std::vector<BadgeTimer::Phase> before{}, after{};
+};
+
+/// A replicated log, compared with those of the other nodes.
+struct WritesLook {
+  bool is_source = false;
+  /// Its writes that another node has too, and the others.
+  std::uint64_t shared = 0, only_here = 0;
+  /// The writes of the node `ahead` that it lacks.
+  std::uint64_t missing = 0;
+  NodeId ahead = kNobody;
+  /// No running node with such a log can hear it.
+  bool is_alone = false;
+};
+
+struct ResidentLook {
+  std::string key, name;
+  UserText value{};
+  std::optional<std::int64_t> shard{};
+  /// Another running node has it too.
+  bool is_twice = false;
 };
 
 struct BadgeLine {
   /// A `count` is a value whose changes are not marked. A `lost_bar` shows
   /// the stock that a failed node held.
-  enum class Kind : std::uint8_t { value, harm, heading, bar, log, set, count, lost_bar };
+  enum class Kind : std::uint8_t {
+    value,
+    harm,
+    heading,
+    bar,
+    log,
+    set,
+    count,
+    lost_bar,
+    queue,
+    timer,
+    writes
+  };
   Kind kind = Kind::value;
   UserText label{}, value{};
   /// Only for a log or a set.
   std::vector<BadgeItem> entries{};
   /// The number of entries before these.
   std::size_t earlier = 0;
-  /// For a bar, `count` of `places` are taken. For a harm, `count` is its number.
+  /// For a bar, `count` of `places` are taken. For a timer, they are left. For a harm, `count` is its number.
   std::uint64_t count = 0, places = 0;
   /// The value has changed. `was` is the earlier one, if there was one.
   bool is_new = false;
   UserText was{};
   /// Only for a bar: it has a limit, and has reached it.
   bool is_full = false;
+  /// It repeats in words what a large card draws as a queue or as writes.
+  bool is_summary = false;
+  QueueLook queue{};
+  /// Only for a log: the longest entry of all nodes, which gives all cells their width.
+  std::string widest{};
+  /// A value with another look is a cell. `shard` stands before it.
+  BadgeItem::Look look = BadgeItem::Look::plain;
+  UserText shard{};
 
   bool is_bar() const { return kind == Kind::bar || kind == Kind::lost_bar; }
-  bool shows_changes() const { return kind == Kind::value || kind == Kind::log || kind == Kind::set; }
+  bool shows_changes() const {
+    return kind == Kind::value || kind == Kind::log || (kind == Kind::set && !label.empty());
+  }
   friend bool operator==(const BadgeLine&, const BadgeLine&) = default;
 };
 
@@ -70,6 +139,16 @@ struct StateBadge {
   std::uint64_t stock_before = 0;
   std::vector<BadgePart> parts{};
   std::vector<BadgeTie> ties{};
+  UserText state{};
+  std::optional<QueueLook> queue{};
+  std::vector<TimerLook> timers{};
+  std::optional<WritesLook> writes{};
+  /// A node that is down lists its last residents.
+  Text residents_noun{};
+  std::vector<ResidentLook> residents{};
+  std::vector<BadgeCaption> captions{};
+  /// The node is a slot whose supervisor has no pod.
+  bool is_vacant = false;
 
   /// Null if the badge has no bar.
   const BadgeLine* bar() const;
@@ -83,6 +162,9 @@ inline constexpr std::size_t kMostBadgeNodes = 128;
 
 /// Whether the scene shows a layer. It shows all layers of a group that has none of the scenario's `subject`.
 bool is_subject(LayerId layer, const Blueprint& blueprint);
+
+/// Whether the group is a store that other protocols only use, and the scenario's `subject` does not name it.
+bool is_background(GroupId group, const Blueprint& blueprint);
 
 /// Whether some node of the run can have a badge.
 bool has_badges(const Blueprint& blueprint);
@@ -102,7 +184,7 @@ std::vector<BadgeLine> main_lines(const std::vector<BadgeLine>& lines, std::size
 /// The whole badge as text for a screen reader: "money: 70, was 100; dinner: 8".
 UserText badge_sentence(const StateBadge& badge, bool with_changes);
 
-/// Summarises all badges: "a = b ≠ c", "entities: 18 of 40". Empty if there is nothing to summarise.
+/// Summarises all badges: "a = b ≠ c", "keys: 18 of 40". Empty if there is nothing to summarise.
 UserText scene_line(const std::vector<StateBadge>& badges, const Blueprint& blueprint);
 
 }  // namespace netsplit::gui

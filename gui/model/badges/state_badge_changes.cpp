@@ -37,7 +37,9 @@ void mark_line(BadgeLine& line, const BadgeLine* before) {
   line.is_new = !line.value.empty() && line.value != old.value;
   if (line.is_new && line.kind == BadgeLine::Kind::value) line.was = old.value;
   for (BadgeItem& item : line.entries)
-    if (!item.text.empty() && std::ranges::find(old.entries, item) == old.entries.end())
+    if (!item.text.empty() && std::ranges::none_of(old.entries, [&](const BadgeItem& other) {
+          return other.text == item.text && other.version == item.version;
+        }))
       item.change = ItemChange::added;
   // In a long set, an element that is not shown may still be there.
   if (line.kind != BadgeLine::Kind::set || line.earlier > 0) return;
@@ -116,7 +118,8 @@ void mark_changes(std::vector<StateBadge>& badges, const std::vector<StateBadge>
       mark_line(line, same == old.end() ? nullptr : &*same);
     }
     const BadgeLine* const stock = before[n].is_stock ? before[n].bar() : nullptr;
-    if (stock == nullptr) continue;
+    // The tray shows the residents that a node has lost.
+    if (stock == nullptr || !before[n].residents_noun.empty()) continue;
     badge.stock_before = stock->count;
     if (badge.lines.empty() && stock->count > 0) show_lost_stock(badge, before[n], *stock);
   }
@@ -133,7 +136,8 @@ BadgeLine without_marks(BadgeLine line) {
 UserText badge_sentence(const StateBadge& badge, bool with_changes) {
   UserText sentence, values_heading;
   for (const BadgeLine& marked : badge.lines) {
-    if (marked.is_bar()) continue;
+    if (marked.is_bar() || marked.kind == BadgeLine::Kind::queue || marked.kind == BadgeLine::Kind::writes)
+      continue;
     if (marked.kind == BadgeLine::Kind::heading && &marked == badge.lines.data()) {
       values_heading = marked.value;
       continue;

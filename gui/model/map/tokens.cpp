@@ -66,7 +66,8 @@ std::vector<Token> tokens_at(const Recording& recording, SimTime now, Duration l
   return tokens;
 }
 
-void slow_down(std::vector<Token>& tokens, const Recording& recording, SimTime now, Duration least) {
+void slow_down(std::vector<Token>& tokens, const Recording& recording, SimTime now, Duration least,
+               const std::function<bool(const Flight&)>& is_shown) {
   constexpr std::int64_t kSlots = 4;
   constexpr std::size_t kMostSent = 10'000, kMostSlowed = 40;
   constexpr std::uint32_t kScramble = 2654435769U;  // 2^32 divided by the golden ratio
@@ -85,7 +86,7 @@ void slow_down(std::vector<Token>& tokens, const Recording& recording, SimTime n
   std::vector<Token> slowed;
   for (std::size_t f = first; f < last; ++f) {
     const Flight& flight = recording.flights[f];
-    if (!is_fast(flight)) continue;
+    if (!is_fast(flight) || (is_shown && !is_shown(flight))) continue;
     const bool is_first = taken.emplace(flight.from, flight.to, (flight.sent - kStart) / slot).second;
     const double share =
         static_cast<double>((now - flight.sent).count()) / static_cast<double>(least.count());

@@ -2,6 +2,7 @@
 // Messages on a map: how far each of them has come, and where the lost ones stopped.
 
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "gui/model/recording/moment.hpp"
@@ -33,7 +34,8 @@ std::vector<Token> tokens_at(const Recording& recording, SimTime now, Duration l
 /// Slows messages that take less than `least`, so that people see them: such a message is shown for `least`
 /// after it was sent. Of those that have arrived, about four are shown between two nodes, and at most 40 in
 /// all. Changes nothing if more than 10 000 were sent in that time. `tokens` are those of tokens_at().
-void slow_down(std::vector<Token>& tokens, const Recording& recording, SimTime now, Duration least);
+void slow_down(std::vector<Token>& tokens, const Recording& recording, SimTime now, Duration least,
+               const std::function<bool(const Flight&)>& is_shown = {});
 
 /// Takes out those that a transmitter has not begun to send, as it takes them in their order: they stand in
 /// its queue, and are not on their way. Queues are of links from node to node that messages take without

@@ -97,6 +97,8 @@ Line line_of(const Happening& happening, const Recording& recording, const Story
   line.says = happening.says.empty()
                   ? happening.title
                   : say(has_colon ? kFaultLongLine : kFaultLine, happening.title, happening.says);
+  line.says = with_sides_in_words(line.says, happening.fault, blueprint,
+                                  story.occurrence_of(happening.fault, happening.time));
   return line;
 }
 
@@ -182,6 +184,12 @@ const UserText& about_run(const Scenario& scenario) {
   for (const VariantSpec& variant : scenario.variants)
     if (variant.name == scenario.variant && !variant.about.empty()) return variant.about;
   return scenario.about;
+}
+
+SimTime axis_end(const std::vector<Bookmark>& stops, SimTime end) {
+  Duration last{0};
+  for (const Bookmark& stop : stops) last = std::max(last, stop.at);
+  return last > Duration{0} && last <= (end - kStart) / 10 ? kStart + 3 * last : end;
 }
 
 SimTime opening_of(const Recording& recording, const std::vector<Bookmark>& bookmarks) {

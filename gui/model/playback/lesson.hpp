@@ -75,6 +75,10 @@ const UserText& about_run(const Scenario& scenario);
 /// Where a run is shown first: where its author begins to tell of it, or shortly before the first fault.
 SimTime opening_of(const Recording& recording, const std::vector<Bookmark>& bookmarks);
 
+/// The end of the time bar while the playhead is before it. If all stops lie in the first tenth of the run,
+/// this is three times the time of the last one.
+SimTime axis_end(const std::vector<Bookmark>& stops, SimTime end);
+
 /// An explainer whose run also answers the scenario's questions. Its sentences mark the names of nodes.
 std::unique_ptr<Explainer> lesson_explainer(const std::shared_ptr<const Blueprint>& blueprint);
 

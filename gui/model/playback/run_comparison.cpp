@@ -53,6 +53,14 @@ bool are_close(std::int64_t a, std::int64_t b) {
   return std::abs(static_cast<double>(a) - static_cast<double>(b)) * 1000 < std::abs(static_cast<double>(a));
 }
 
+std::int64_t failed_requests(const Outcome& outcome) {
+  std::int64_t failed = 0;
+  for (const Measured& one : outcome.measures)
+    if (one.kind == batch::MeasureKind::failed || one.kind == batch::MeasureKind::unknown)
+      failed += one.value.value_or(0);
+  return failed;
+}
+
 /// By what is said of it, when it came about and in which entry.
 using Happened = std::map<std::string, std::vector<std::pair<SimTime, std::uint32_t>>>;
 
@@ -110,7 +118,7 @@ Outcome outcome_of(Player& player, const std::vector<std::string>& names) {
         {entry.name, entry.unit, entry.type == ValueType::flag, entry.better,
          batch::measure(source, player.simulation()),
          entry.meaning.is(batch::MeasureKind::state_time) ? plain_name(entry) : heading_of(entry),
-         batch::failing_of(entry), entry.meaning.is(batch::MeasureKind::state)});
+         batch::failing_of(entry), entry.meaning.is(batch::MeasureKind::state), entry.meaning.kind});
   }
   return outcome;
 }
@@ -176,6 +184,10 @@ std::vector<Delta> deltas(const Outcome& first, const Outcome& second, Language 
                 text_of(*b, *second.recording->blueprint, language), 0};
     if (a.value && b->value && a.better != Better::neutral && !are_close(*a.value, *b->value))
       delta.better = (*a.value > *b->value) == (a.better == Better::more) ? 1 : -1;
+    // A run in which more requests fail has lost its slow ones from the sample.
+    const bool is_time = a.kind == batch::MeasureKind::latency ||
+                         (a.kind == batch::MeasureKind::statistic && a.unit == Unit::duration);
+    if (is_time && delta.better * (failed_requests(first) - failed_requests(second)) > 0) delta.better = 0;
     // Apart by less than people are shown.
     if (delta.first == delta.second) continue;
     if (is_graver) gravest = a.failing, against = delta;

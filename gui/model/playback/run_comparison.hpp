@@ -30,6 +30,7 @@ struct Measured {
   batch::Failing failing = batch::Failing::none;
   /// It says whether a property holds at the end.
   bool is_state = false;
+  batch::MeasureKind kind = batch::MeasureKind::amount;
 };
 
 /// A completely recorded run and its measures.

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
 #include "gui/model/badges/state_badge.hpp"
 
@@ -31,6 +30,7 @@ std::map<NodeId, ViewRows> read_replicated_logs(const Simulation& simulation) {
     const auto view = std::ranges::find_if(views, has_cells);
     if (view == views.end() || !is_subject(layer, blueprint)) continue;
     const LayerWiring& wiring = blueprint.wiring->layers[l];
+    if (is_background(wiring.group, blueprint)) continue;
     const std::uint32_t count = blueprint.scenario.groups[wiring.group.index()].count;
     if (logs.size() + count > LogTable::kMostLogs) return {};
     for (std::uint32_t n = 0; n < count; ++n) {
@@ -47,23 +47,12 @@ std::map<NodeId, ViewRows> read_replicated_logs(const Simulation& simulation) {
   return logs;
 }
 
-std::vector<LogTable::Column> log_columns(const std::map<NodeId, ViewRows>& logs) {
-  constexpr auto kMost = static_cast<std::int64_t>(LogTable::kMostColumns);
-  std::set<std::int64_t> ends{0};
-  for (const auto& [node, log] : logs) {
-    ends.insert({committed_in(log), last_entry_of(log)});
-    const std::vector<ViewRows::Row>& rows = log.rows();
-    for (std::size_t i = 0; i < rows.size(); ++i)
-      if (i == 0 || rows[i][kLogTerm].number != rows[i - 1][kLogTerm].number)
-        ends.insert(rows[i][kLogPosition].number - 1);
-  }
-  if (const std::int64_t longest = *ends.rbegin(); longest <= kMost)
-    for (std::int64_t entry = 1; entry < longest; ++entry) ends.insert(entry);
-  while (std::ssize(ends) > kMost + 1) ends.erase(ends.begin());
-  std::vector<LogTable::Column> columns;
-  for (auto end = std::next(ends.begin()); end != ends.end(); ++end)
-    columns.push_back({*std::prev(end) + 1, *end});
-  return columns;
+LogCell log_cell(const ViewRows& log, std::int64_t position) {
+  LogCell cell{.is_committed = position <= committed_in(log)};
+  for (const ViewRows::Row& row : log.rows())
+    if (row[kLogPosition].number == position)
+      cell = {row[kLogTerm].number, row[kLogContent].word, cell.is_committed};
+  return cell;
 }
 
 }  // namespace
@@ -71,19 +60,20 @@ std::vector<LogTable::Column> log_columns(const std::map<NodeId, ViewRows>& logs
 LogTable log_table(const Simulation& simulation) {
   const std::map<NodeId, ViewRows> logs = read_replicated_logs(simulation);
   if (logs.empty()) return {};
-  LogTable table{log_columns(logs), {}};
+  LogTable table;
   table.rows.resize(simulation.blueprint().scenario.node_count());
   for (const auto& [node, log] : logs) {
-    std::vector<LogCell>& cells = table.rows[node.index()].emplace();
-    for (const LogTable::Column& column : table.columns) {
-      if (column.last > last_entry_of(log)) break;
-      cells.push_back({.is_committed = column.last <= committed_in(log)});
-      const auto row = std::ranges::find_if(
-          log.rows(), [&](const ViewRows::Row& one) { return one[kLogPosition].number == column.last; });
-      if (row == log.rows().end()) continue;
-      cells.back().term = (*row)[kLogTerm].number;
-      if (column.first == column.last) cells.back().content = (*row)[kLogContent].word;
-    }
+    const std::int64_t own = last_entry_of(log);
+    std::int64_t longest = own;
+    for (const auto& [other, its_log] : logs)
+      if (other != node && simulation.reaches(other, node))
+        longest = std::max(longest, last_entry_of(its_log));
+    const std::int64_t before = std::max<std::int64_t>(0, longest - std::int64_t{Badge::kMostEntries});
+    LogRow row{std::min(own, before), log_cell(log, std::min(own, before)), before > 0};
+    for (std::int64_t position = before + 1; position <= own; ++position)
+      row.cells.push_back(log_cell(log, position));
+    row.missing = static_cast<std::size_t>(longest - std::max(own, before));
+    table.rows[node.index()] = std::move(row);
   }
   return table;
 }

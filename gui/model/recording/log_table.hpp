@@ -13,21 +13,25 @@ namespace netsplit::gui {
 struct LogCell {
   /// Nothing if the node no longer lists these entries, as after a snapshot.
   std::optional<std::int64_t> term{};
-  /// Only for a column of one entry.
   std::string content{};
   bool is_committed = false;
 };
 
+struct LogRow {
+  /// The number of entries before the cells, and the last one of them.
+  std::int64_t folded = 0;
+  LogCell last_folded{};
+  /// Whether the rows of its side begin with the folded entries.
+  bool has_fold = false;
+  std::vector<LogCell> cells{};
+  /// The further cells of the longest log of its side.
+  std::size_t missing = 0;
+};
+
 struct LogTable {
-  static constexpr std::size_t kMostColumns = 8, kMostLogs = 9;
-  /// A stretch of entries that is alike on each node.
-  struct Column {
-    std::int64_t first = 0, last = 0;
-  };
-  /// The last ones.
-  std::vector<Column> columns;
-  /// By node: a cell for each column, up to the end of its log. Empty if the run shows no logs.
-  std::vector<std::optional<std::vector<LogCell>>> rows;
+  static constexpr std::size_t kMostLogs = 9;
+  /// By node. The cells of the nodes that reach each other align. Empty if the run shows no logs.
+  std::vector<std::optional<LogRow>> rows;
 
   bool has(NodeId node) const { return node.index() < rows.size() && rows[node.index()]; }
 };

@@ -164,8 +164,7 @@ class Looker {
     for (std::size_t n = 0; n < placed.size(); ++n) {
       StateBadge& badge = moment_.state_badges[n];
       const auto twice = std::ranges::count(placed[n], true, &PlacedItem::is_twice);
-      if (twice == 0 || badge.lines.empty()) continue;
-      if (badge.lines.size() == badge.shape.lines && !badge.lines.back().is_bar()) badge.lines.pop_back();
+      if (twice == 0 || badge.lines.empty() || !badge.residents_noun.empty()) continue;
       badge.lines.push_back({BadgeLine::Kind::harm, say(kHeldTwice), both(count_text(twice))});
     }
   }
@@ -213,12 +212,20 @@ class Looker {
         simulation_.nodes().stopped_from(id) == 1 && blueprint_.protocols[group.bottom.index()]->supervises;
     look.shows_flag = !from.flags.empty() && is_subject(from.flags.front().layer, blueprint_);
     look.shows_view = from.shows_view;
-    if (from.shows_leader && look.leader == id) look.titles.push_back({say(kLeaderTitle)});
+    const bool is_in_front = !is_background(blueprint_.group_of[id.index()], blueprint_);
+    if (from.shows_leader && look.leader == id) {
+      // The leader of a group's own view leads only that view.
+      const Appearance& own = blueprint_.protocols[from.leader.layer.index()]->appearance;
+      const bool is_unique =
+          !own.title.empty() || (own.role == NodeRole::none && from.together.layer != from.leader.layer);
+      look.titles.push_back({say(kLeaderTitle), is_unique && is_in_front, from.leader.layer});
+    }
     for (const FieldRef field : from.titles) {
       const Text& title = blueprint_.protocols[field.layer.index()]->appearance.title;
       if (is_on(id, field))
         look.titles.push_back(
-            {title.empty() ? pictured_name(info(field).name, info(field).spanish) : say(title), true});
+            {title.empty() ? pictured_name(info(field).name, info(field).spanish) : say(title), is_in_front,
+             field.layer});
     }
     if (!runs(id, from.state)) return;
     const Value state = simulation_.read(id, from.state);

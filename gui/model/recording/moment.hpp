@@ -25,6 +25,7 @@ struct NodeTitle {
   UserText word;
   /// Two nodes with it are an error.
   bool is_unique = false;
+  LayerId layer = kNoLayer;
 };
 
 /// A node from outside.
@@ -56,6 +57,8 @@ struct NodeLook {
   bool shows_view = true, shows_flag = true;
   /// A supervisor has stopped its process.
   bool is_stopped = false;
+
+  bool runs() const { return status == NodeStatus::up && !is_stopped; }
 };
 
 /// One node's view of a connection. Each end draws its own half of the line, so a difference is visible.
@@ -96,6 +99,11 @@ struct Moment {
   std::vector<NodeLook> nodes;
   /// By NodeId; empty if the run has no badges.
   std::vector<StateBadge> state_badges;
+  bool is_vacant(NodeId node) const { return !state_badges.empty() && state_badges[node.index()].is_vacant; }
+  /// A node that is down still exists.
+  bool exists(NodeId node) const {
+    return nodes[node.index()].status != NodeStatus::absent && !is_vacant(node);
+  }
   /// Their marks show the changes since a stop or a fault. Otherwise they show those since the start, which
   /// matter only while the run plays.
   bool has_lasting_marks = false;

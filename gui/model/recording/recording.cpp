@@ -180,6 +180,7 @@ std::uint32_t Recorder::add_flight(const Record& record, std::uint32_t entry) {
     flight.waits_from = record.time;
   const MessageInfo* message = message_of(record, *recording_.blueprint).message;
   flight.name = name_of(record, message);
+  flight.message = message;
   flight.ordinal = ordinal_of(record, flight, message);
   if (flight.from != flight.to && record.b < kLargeMessage) ++recording_.small_of_name[flight.name];
   recording_.flights.push_back(flight);

@@ -60,6 +60,8 @@ struct Flight {
   std::uint32_t ordinal = 0;
   /// From this time on, it waits: a fault holds it, or the target of its lane is down. No map draws it then.
   SimTime waits_from = kForever;
+  /// Its declaration, which the blueprint keeps. May be null.
+  const MessageInfo* message = nullptr;
 };
 
 /// A fault acted, or a node was not what it should be.

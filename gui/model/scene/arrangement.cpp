@@ -11,12 +11,13 @@
 
 #include "gui/model/map/layout.hpp"
 #include "gui/model/scene/tiles.hpp"
+#include "gui/model/scene/tray.hpp"
 
 namespace netsplit::gui::scenes {
 namespace {
 
-constexpr Gap kCardGap{10, 14}, kReplicaGap{10, 36}, kPlaceGap{12, 40}, kWallGap{10, 80}, kTierGap{34, 230},
-    kPairGap{100, 320};
+constexpr Gap kCardGap{10, 14}, kRowGap{1, 1}, kReplicaGap{10, 36}, kPlaceGap{12, 40}, kWallGap{10, 110},
+    kTierGap{34, 230}, kPairGap{100, 320};
 constexpr double kSceneMargin = 8, kLargestScale = 1.3;
 struct FormRule {
   /// Below this scale, its letters are too small.
@@ -51,10 +52,11 @@ class Arranger {
     std::iota(all_.begin(), all_.end(), 0);
     const Cards peers = those(all_, &Card::is_peer);
     has_zones_ = split(all_, [&](std::size_t c) { return cast.cards[c].zone; }).size() > 1;
-    const bool has_places = !division.empty() || places(peers).size() > 1 ||
+    const bool has_places = !division.empty() || cast.has_tray || places(peers).size() > 1 ||
                             (!peers.empty() && !cast.cards[peers.front()].host.empty());
     using Kind = Arrangement::Kind;
     kind = topology_of(*cast.blueprint) != nullptr ? Kind::topology
+           : cast.has_machines                     ? Kind::sides
            : !cast.has_peers()                     ? Kind::flow
            : has_places                            ? Kind::sides
                                                    : Kind::ring;
@@ -82,9 +84,9 @@ class Arranger {
   double clarity() const {
     const bool is_ring = kind == Arrangement::Kind::ring;
     return (choice_.direction == Direction::across ? 1 : 0.8) *
-           (!choice_.is_tight ? 1
-            : is_ring         ? 0.75
-                              : 0.93) *
+           (choice_.is_tight == cast_.has_machines ? 1
+            : is_ring                              ? 0.75
+                                                   : 0.93) *
            (!has_wrapped_                     ? 1
             : kind == Arrangement::Kind::flow ? 0.7
                                               : 0.8);
@@ -262,7 +264,9 @@ class Arranger {
     const auto is_outside = [&](const Card& card) {
       return is_caller(card) && (has_zones_ ? card.zone : card.host).empty();
     };
-    const Gap gap = cast_.samples.front()->has_connections ? Gap{22, 50} : kCardGap;
+    const Gap gap = cast_.has_machines                       ? kRowGap
+                    : cast_.samples.front()->has_connections ? Gap{22, 50}
+                                                             : kCardGap;
     std::vector<Cards> parts = all_sides();
     Cards shared;
     for (const Cards& side : parts)
@@ -273,18 +277,21 @@ class Arranger {
       std::vector<Block> columns;
       for (const Cards& place : places(those(side, std::not_fn(is_outside))))
         columns.push_back(in_place(column(place, gap), place));
-      const std::size_t rows = choice_.is_tight && columns.size() > 2 ? (columns.size() + 1) / 2 : kNone;
+      const std::size_t rows = choice_.is_tight && columns.size() > (cast_.has_machines ? 3 : 2)
+                                   ? (columns.size() + 1) / 2
+                                   : kNone;
       const Block inside = wrapped(std::move(columns), turned(direction), std::min(rows, side.size()),
                                    division_.empty() ? Gap{24, 110} : kPlaceGap);
       const Cards callers = those(side, is_outside);
       const bool is_first = blocks.empty();
       if (!is_first) blocks.push_back(Block::wall());
       if (choice_.is_tight || parts.size() > 2)
-        blocks.push_back(Block::stack(turned(direction), {row(callers), inside}, {20, 36}));
+        blocks.push_back(Block::stack(turned(direction), {row(callers), inside},
+                                      cast_.has_machines ? Gap{44, 64} : Gap{20, 36}));
       else
         blocks.push_back(Block::stack(
             direction, is_first ? std::vector{tier(callers), inside} : std::vector{inside, tier(callers)},
-            {24, 60}));
+            {24, 100}));
     }
     return Block::stack(turned(direction),
                         {Block::stack(direction, std::move(blocks), kWallGap), row(shared)}, {20, 44});
@@ -301,7 +308,7 @@ class Arranger {
       if (side_of(side.front()) != kNone) extent = std::max(extent, others(side).size().x);
     std::vector<Block> bands;
     Block shared, passage;
-    passage.fix_extent(Direction::across, 2);
+    passage.fix_extent(Direction::across, 84);
     for (const Cards& side : all_sides()) {
       if (side_of(side.front()) == kNone) {
         shared = column(side, kCardGap);
@@ -319,7 +326,7 @@ class Arranger {
       if (!bands.empty()) bands.push_back(Block::wall());
       bands.push_back(Block::stack(
           Direction::across, {callers, Block::stack(Direction::down, std::move(frames), {6, 12}), passage},
-          {30, 44}));
+          {30, 60}));
     }
     return Block::stack(Direction::across, {shared, Block::stack(Direction::down, std::move(bands), {6, 20})},
                         {30, 60});
@@ -348,7 +355,7 @@ class Arranger {
                             others.empty() ? kPairGap : kTierGap);
     } else if (choice_.is_tight) {
       middle = Block::framed(Block::figure(blocks_of(peers), border_spots(peers), 12),
-                             {Frame::Kind::loop, "", peers});
+                             {Frame::Kind::replicas, "", peers});
     } else {
       Path spots;
       for (std::size_t i = 0; i < peers.size(); ++i) {
@@ -358,7 +365,7 @@ class Arranger {
         spots.push_back({choice_.stretch * std::sin(angle), -std::cos(angle)});
       }
       middle = Block::framed(Block::figure(blocks_of(peers), spots, peers.size() <= 4 ? 56 : 18),
-                             {Frame::Kind::ring, "", peers});
+                             {Frame::Kind::replicas, "", peers});
     }
     return Block::stack(
         choice_.direction,
@@ -387,6 +394,7 @@ Arrangement arrange(const Cast& cast, const Division& division, const Room& room
   const auto peers = std::ranges::count_if(cast.cards, &Card::is_peer);
   if (cast.cards.size() > kMostCards || peers > kMostPeerCards)
     return arrange_tiles(cast, division, room, head);
+  const double foot = cast.has_tray ? kTrayRow : 0;
   Arranger arranger(cast, division);
   Arrangement made{.kind = arranger.kind};
   Block best;
@@ -400,7 +408,7 @@ Arrangement arrange(const Cast& cast, const Division& division, const Room& room
     for (const Choice& choice : arranger.choices()) {
       Block block = arranger.build(choice);
       const double fits = std::min(room.size.x / (block.size().x + 2 * kSceneMargin),
-                                   room.size.y / (block.size().y + 2 * kSceneMargin + head));
+                                   room.size.y / (block.size().y + 2 * kSceneMargin + head + foot));
       const double score =
           fits < least ? fits / least - 1
                        : kFormRules[form].worth * arranger.clarity() * std::min(fits / room.zoom, 1.0);
@@ -418,6 +426,7 @@ Arrangement arrange(const Cast& cast, const Division& division, const Room& room
   made.whole = {0, 0, room.size.x / made.scale, room.size.y / made.scale};
   Box inside = made.whole.grown(-2.5 * kSceneMargin);
   inside.take_top(head);
+  inside.height -= foot;
   made.placed.cards.resize(cast.cards.size());
   best.place(inside, made.placed);
   return made;

@@ -15,9 +15,8 @@ namespace netsplit::gui::scenes {
 using Cards = std::vector<std::size_t>;
 
 struct Frame {
-  /// The last three have no title. A `group` has the tiles outside of zones. A `loop` is a ring with straight
-  /// sides.
-  enum class Kind : std::uint8_t { zone, machine, side, group, replicas, ring, loop };
+  /// `replicas` has no title. A `group` has the tiles outside of zones.
+  enum class Kind : std::uint8_t { zone, machine, side, group, replicas };
   Kind kind = Kind::side;
   std::string name{};
   Cards cards{};

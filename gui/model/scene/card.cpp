@@ -7,6 +7,9 @@
 #include <variant>
 
 #include "gui/model/scene/badge_shapes.hpp"
+#include "gui/model/scene/card_lines.hpp"
+#include "gui/model/scene/cells.hpp"
+#include "gui/model/scene/gauges.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/words/words.hpp"
@@ -26,13 +29,11 @@ constexpr Text kCardSlow{"slow", "lento"};
 constexpr Text kCardIntruder{"intruder", "intruso"};
 constexpr Text kCardNoProcess{"no process", "sin proceso"};
 constexpr Text kCardSince{"{0} at {1}", "{0} a los {1}"};
-constexpr Text kCardSees{"sees", "ve a"};
-constexpr Text kCardSome{"{0} of {1}", "{0} de {1}"};
 constexpr Text kPartEnded{"ended", "terminó"};
 
 constexpr std::size_t kMostViewDots = 9;
 constexpr double kViewDot = 21, kViewLabel = 34, kViewRow = 27, kPartRow = 27, kCurveRow = 26, kStateRow = 17;
-constexpr double kWidestCard = 290, kLogValues = 116, kLogRow = 22;
+constexpr double kWidestCard = 330, kLogValues = 122, kLogRow = 22;
 constexpr Lettering kStateLetters{13, Paint::dim}, kPartLetters{14, Paint::text, true};
 
 bool is_large(Form form) { return form <= Form::card; }
@@ -52,14 +53,20 @@ class CardContent {
         condition_(condition_of(card.node(), state.moment, cast)) {
     if (!state.moment.state_badges.empty() && card.nodes.size() == 1)
       badge_ = &state.moment.state_badges[card.node().index()];
-    take_lines();
+    lines_ = card_lines(cast, card, form, state);
+    columns_ = take_columns(lines_);
     for (const NodeTitle& title : look_.titles)
-      if (titles_.size() < 2) titles_.push_back(title_pill(title, is_large(form) && !is_wide()));
+      if (titles_.size() < 2) titles_.push_back(title_pill(title, form < Form::token));
+    // A small head has no second row for the state.
+    const bool names_state = !is_large(form) && !is_wide() && form < Form::token && !lines_.empty();
+    if (names_state && titles_.empty() && !condition_ &&
+        (!card.host.empty() || (badge_ != nullptr && badge_->writes)) && !own_state().empty())
+      titles_.push_back({own_state(), Paint::dim, Paint::sunken});
   }
 
   Point size() const {
     if (is_wide())
-      return {head_width() + kLogValues + log_width(state_.moment.logs) + 4 * padding_of(form_),
+      return {head_width() + kLogValues + kLogWidth + 4 * padding_of(form_),
               (is_large(form_) ? 42 : 36) + 2 * padding_of(form_)};
     const double name = text_width(card_.name, name_lettering(form_)),
                  word = text_width(word_below(), kStateLetters);
@@ -69,10 +76,15 @@ class CardContent {
                head_of(form_) + foot()};
     const auto add = [&](Point row) { size = {std::max(size.x, row.x), size.y + row.y}; };
     if (has_state_row()) add({0.8 * word, kStateRow});
-    if (has_dots()) add({kViewLabel + kViewDot * static_cast<double>(cast_.seen.size()), kViewRow});
+    if (has_dots())
+      add({kViewLabel + kViewDot * static_cast<double>(set_union(look_.together, look_.failed).size()),
+           kViewRow});
     // A large card has room for a former value, or for an element that was removed.
     for (const BadgeLine& line : lines_)
-      add({size_of(line).x + (is_large(form_) && line.shows_changes() ? 36 : 0), size_of(line).y});
+      add({size_of(line, is_large(form_)).x +
+               (is_large(form_) && line.shows_changes() && line.look == BadgeItem::Look::plain ? 36 : 0),
+           size_of(line, is_large(form_)).y});
+    if (!columns_.empty()) add(columns_size(columns_));
     for (const auto& part : card_.parts)
       if (form_ <= Form::compact)
         add({text_width(cast_.shown(both(part.first)), kPartLetters) + (is_large(form_) ? 110 : 60), 0});
@@ -116,7 +128,9 @@ class CardContent {
   }
 
   bool is_wide() const { return card_.has_log && form_ <= Form::compact; }
-  double head_width() const { return is_large(form_) ? 156 : 104; }
+  double head_width() const {
+    return (is_large(form_) ? 140 : 96) + text_width(card_.name, name_lettering(form_));
+  }
   bool has_log_row() const { return card_.has_log && !is_wide() && form_ != Form::token; }
   bool is_up() const { return look_.status == NodeStatus::up; }
   bool has_flag() const { return look_.shows_flag && !look_.badge.empty(); }
@@ -125,73 +139,43 @@ class CardContent {
     return form_ == Form::with_curve && !(card_.curve.empty() && card_.failures.empty());
   }
   bool has_state_row() const {
-    return !is_large(form_) && !is_wide() && form_ != Form::token && lines_.empty() &&
-           (condition_ || !look_.state.empty() || has_flag());
+    return !is_large(form_) && !is_wide() && form_ != Form::token &&
+           (look_.status == NodeStatus::down || look_.is_paused ||
+            (lines_.empty() && (condition_ || !own_state().empty() || has_flag())));
   }
   double foot() const {
     return (has_curve() ? kCurveRow : 0) + (has_log_row() ? kLogRow : 0) +
            (form_ <= Form::compact ? kPartRow * static_cast<double>(card_.parts.size()) : 0);
   }
 
+  UserText own_state() const {
+    return cast_.shown(badge_ != nullptr && !badge_->state.empty() ? badge_->state : look_.state);
+  }
+
+  const TimerLook* ring() const {
+    if (badge_ == nullptr || condition_) return nullptr;
+    const auto found = std::ranges::find(badge_->timers, BadgeTimer::Kind::ring, &TimerLook::kind);
+    return found == badge_->timers.end() ? nullptr : &*found;
+  }
+
   UserText word_below() const {
     if (condition_) return condition_->words;
-    if (!look_.state.empty()) return cast_.shown(look_.state);
+    if (UserText state = own_state(); !state.empty()) {
+      const bool is_said =
+          std::ranges::any_of(titles_, [&](const Pill& title) { return title.text == state; });
+      return is_said ? UserText{} : state;
+    }
     const bool is_title =
         std::ranges::any_of(look_.titles, [&](const NodeTitle& t) { return t.word == look_.badge; });
     return !has_flag() || is_title ? say(kRoleWords[static_cast<std::size_t>(card_.role)]) : look_.badge;
   }
 
-  bool shows_marks(const BadgeLine& line) const {
-    if (state_.earlier == nullptr) return state_.moment.has_lasting_marks;
-    return std::ranges::none_of(
-        state_.earlier->state_badges[card_.node().index()].lines,
-        [&](const BadgeLine& other) { return without_marks(other) == without_marks(line); });
-  }
-
-  /// The card of many clients shows the sum of each harm.
-  void sum_harms() {
-    for (const NodeId node : card_.nodes)
-      for (const BadgeLine& line : state_.moment.state_badges[node.index()].lines) {
-        if (line.kind != BadgeLine::Kind::harm || line.count == 0) continue;
-        auto sum =
-            std::ranges::find_if(lines_, [&](const BadgeLine& other) { return other.label == line.label; });
-        if (sum == lines_.end()) sum = lines_.insert(sum, {line.kind, line.label});
-        sum->count += line.count;
-        sum->value = both(count_text(static_cast<std::int64_t>(sum->count)));
-      }
-  }
-
-  void take_lines() {
-    if (badge_ != nullptr) lines_ = badge_->lines;
-    else if (!state_.moment.state_badges.empty()) sum_harms();
-    if (card_.has_view && !has_dots() && !look_.together.empty())
-      lines_.push_back(
-          {BadgeLine::Kind::count, say(kCardSees), say(kCardSome, look_.together.size(), cast_.seen.size())});
-    if (is_wide()) lines_ = main_lines(lines_, 2);
-    if (form_ > Form::compact) {
-      // A row without its table needs the table's heading.
-      for (BadgeLine& line : lines_)
-        if (line.kind == BadgeLine::Kind::value && lines_.front().kind == BadgeLine::Kind::heading)
-          line.label = joined(lines_.front().label, " ", line.label);
-      lines_ = main_lines(lines_, form_ == Form::two_values ? 2 : form_ == Form::one_value ? 1 : 0);
-      if (const BadgeLine* const bar = badge_ != nullptr ? badge_->bar() : nullptr) {
-        const auto labelled =
-            std::ranges::find_if(lines_, [&](const BadgeLine& line) { return line.label == bar->label; });
-        if (labelled != lines_.end()) lines_.insert(labelled + 1, *bar);
-        else if (lines_.empty()) lines_.push_back(*bar);
-      }
+  void draw_icon(const Box& tile) {
+    const double side = tile.width;
+    if (const TimerLook* const timer = ring()) {
+      draw_ring(std::chrono::duration<double>(timer->left) / timer->length, tile, Paint::wait_fill, shapes_);
+      return shapes_.push_back(icon_shape(role_icon(card_.role), tile.grown(-side / 4), Paint::dim));
     }
-    for (BadgeLine& line : lines_) {
-      if (line.shows_changes() && !shows_marks(line)) line = without_marks(line);
-      for (UserText* const text : {&line.label, &line.value, &line.was}) *text = cast_.shown(*text);
-      for (BadgeItem& entry : line.entries) entry.shown = cast_.shown(both(entry.text));
-    }
-  }
-
-  void draw_head(Box room) {
-    const double side = is_large(form_) ? 39 : 22;
-    const Box tile{room.x, room.y, side, side};
-    room.take_left(is_large(form_) ? 48 : 28);
     // A token has no room for the word of its flag.
     const bool is_pale =
         !condition_ && (card_.role == NodeRole::client ||
@@ -202,6 +186,13 @@ class CardContent {
                                            : state_.colours[card_.node().index()]));
     shapes_.push_back(icon_shape(condition_ ? condition_->icon : role_icon(card_.role), tile.grown(-side / 6),
                                  is_pale ? Paint::dim : Paint::surface));
+  }
+
+  void draw_head(Box room) {
+    const double side = is_large(form_) ? 39 : 22;
+    const Box tile{room.x, room.y, side, side};
+    room.take_left(is_large(form_) ? 48 : 28);
+    draw_icon(tile);
     Box first = room.take_top(21);
     for (std::size_t i = 0; i < titles_.size(); ++i) {
       Box& row = i == 1 && is_large(form_) ? room : first;
@@ -221,14 +212,16 @@ class CardContent {
   /// Lines that no sample had make all rows lower.
   void draw_body(Box room) {
     double needed = (has_state_row() ? kStateRow : 0) + (has_dots() ? kViewRow : 0);
-    for (const BadgeLine& line : lines_) needed += size_of(line).y;
+    for (const BadgeLine& line : lines_) needed += size_of(line, is_large(form_)).y;
+    if (!columns_.empty()) needed += columns_size(columns_).y;
     const double share = std::min(1.0, room.height / std::max(needed, 1.0));
     if (share < 0.4) return;
     if (has_state_row()) draw_state(room.take_top(share * kStateRow));
     if (has_dots()) draw_view(room.take_top(share * kViewRow));
+    if (!columns_.empty()) draw_columns(columns_, room.take_top(share * columns_size(columns_).y), shapes_);
     for (const BadgeLine& line : lines_)
-      draw_badge_line(line, room.take_top(share * size_of(line).y), is_up() ? Paint::text : Paint::dim,
-                      shapes_);
+      draw_badge_line(line, room.take_top(share * size_of(line, is_large(form_)).y),
+                      is_up() ? Paint::text : Paint::dim, shapes_, is_large(form_));
   }
 
   void draw_view(Box row) {
@@ -304,7 +297,7 @@ class CardContent {
   std::optional<Condition> condition_;
   /// Null for folded clients, and in a run without badges.
   const StateBadge* badge_ = nullptr;
-  std::vector<BadgeLine> lines_;
+  std::vector<BadgeLine> lines_, columns_;
   std::vector<Pill> titles_;
   Shapes shapes_;
 };
@@ -340,9 +333,9 @@ std::optional<Condition> condition_of(NodeId node, const Moment& moment, const C
 }
 
 Pill title_pill(const NodeTitle& title, bool has_word) {
-  const UserText word = has_word ? title.word : UserText{};
-  return title.is_unique ? Pill{word, Paint::wait, Paint::wait_soft, Paint::none, Icon::crown}
-                         : Pill{word, Paint::text, Paint::sunken, Paint::none, Icon::leader};
+  Pill pill{title.word, title.is_unique ? Paint::surface : Paint::text,
+            title.is_unique ? Paint::text : Paint::sunken};
+  return has_word ? pill : Pill{{}, pill.ink, pill.fill, Paint::none, Icon::leader};
 }
 
 Point card_size(const Cast& cast, const Card& card, Form form, const CardState& state) {
@@ -364,7 +357,8 @@ std::vector<Point> card_sizes(const Cast& cast, Form form) {
     Point& size = sizes.emplace_back(of_group[card.group.index()]);
     // Cards that stand in one column are equally wide.
     for (const Card& other : cast.cards)
-      if (other.role == card.role && other.tier == card.tier)
+      if ((other.role == card.role && other.tier == card.tier) ||
+          (cast.has_machines && !card.host.empty() && !other.host.empty()))
         size.x = std::max(size.x, of_group[other.group.index()].x);
   }
   return sizes;

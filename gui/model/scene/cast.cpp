@@ -5,10 +5,12 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 #include "gui/model/map/cuts.hpp"
 #include "gui/model/map/layout.hpp"
 #include "gui/model/scene/short_names.hpp"
+#include "gui/model/scene/tray.hpp"
 #include "sim/base/say.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/words/words.hpp"
@@ -75,6 +77,25 @@ std::size_t common_start(const Group& group, const Blueprint& blueprint) {
   return common.find_last_of("-_") + 1;
 }
 
+/// A pod may live between two samples, but it then has a mark.
+bool stays_vacant(NodeId node, const Recording& recording) {
+  return recording.is_over && node != NodeId{0} &&
+         std::ranges::all_of(recording.samples,
+                             [&](const auto& moment) { return moment->is_vacant(node); }) &&
+         std::ranges::none_of(recording.entries, [&](const Entry& entry) {
+           return entry.record.kind == RecordKind::mark && entry.record.node == node;
+         });
+}
+
+bool has_machine_cards(const Cast& cast) {
+  std::map<std::string, std::set<NodeRole>> roles;
+  for (const Card& card : cast.cards)
+    if (!card.host.empty()) roles[card.host].insert(card.role);
+  return !cast.has_peers() && std::ranges::count_if(roles, [](const auto& host) {
+                                return host.second.size() > 1 && host.second.contains(NodeRole::registry);
+                              }) > 1;
+}
+
 void add_cards(const Recording& recording, Cast& cast) {
   const Blueprint& blueprint = *cast.blueprint;
   const bool has_links = topology_of(blueprint) != nullptr;
@@ -92,9 +113,10 @@ void add_cards(const Recording& recording, Cast& cast) {
     const std::size_t skipped = common_start(group, blueprint);
     for (std::uint32_t i = 0; i < group.count; ++i) {
       const NodeId node{group.first.value + i};
+      if (!has_links && stays_vacant(node, recording)) continue;
       const std::string name = folds ? fmt::format("{} × {}", group.count, group.name)
                                      : (skipped == 0 ? "" : "…") + blueprint.node_name(node).substr(skipped);
-      if (!folds || i == 0)
+      if (!folds || cast.cards.empty() || cast.cards.back().group != blueprint.group_of[node.index()])
         cast.cards.push_back({{},
                               blueprint.group_of[node.index()],
                               role,
@@ -118,13 +140,63 @@ bool calls_first(const Card& sender, const Card& receiver, const Flight& flight)
   return flight.sent > kStart || sender.role <= receiver.role;
 }
 
+/// The names of the messages that only layers outside the scenario's subject receive.
+std::set<std::string> messages_of_other_layers(const Blueprint& blueprint) {
+  std::set<std::string> shown, others;
+  for (std::size_t l = 0; l < blueprint.protocols.size(); ++l) {
+    std::set<std::string>& names =
+        is_subject(LayerId{static_cast<std::uint16_t>(l)}, blueprint) ? shown : others;
+    for (const PortInfo& port : blueprint.protocols[l]->serves)
+      for (const MessageInfo& message : port.messages) names.emplace(message.name);
+  }
+  std::erase_if(others, [&](const std::string& name) { return shown.contains(name); });
+  return others;
+}
+
+void add_message_uses(const Recording& recording, Cast& cast) {
+  const Scenario& scenario = cast.blueprint->scenario;
+  const std::set<std::string> others = messages_of_other_layers(*cast.blueprint);
+  for (const std::string& name : recording.message_names) {
+    cast.is_named.push_back(std::ranges::count(scenario.shown_messages, name) +
+                                std::ranges::count(scenario.shown_protocols, name) >
+                            0);
+    cast.is_hidden.push_back(!scenario.shown_messages.empty() && !cast.is_named.back());
+  }
+  for (const auto& protocol : cast.blueprint->protocols)
+    for (const auto* ports : {&protocol->serves, &protocol->calls})
+      for (const PortInfo& port : *ports)
+        for (const MessageInfo& message : port.messages)
+          if (others.contains(message.name)) cast.of_other_layers.insert(&message);
+  cast.has_plain_links = topology_of(*cast.blueprint) != nullptr || cast.samples.front()->has_connections;
+  for (const Group& group : scenario.groups)
+    cast.is_in_background.push_back(
+        group.count > 0 && is_background(cast.blueprint->group_of[group.first.index()], *cast.blueprint));
+  cast.hides_routine = std::ranges::any_of(
+      recording.flights, [&](const Flight& flight) { return cast.use_of(flight) >= MessageUse::shown; });
+}
+
+std::uint16_t line_number(const Flight& flight, const Recording& recording, Cast& cast) {
+  const bool is_declared =
+      flight.message != nullptr && flight.message->look && !flight.message->look->line.empty();
+  const UserText name =
+      cast.shown(is_declared ? say(flight.message->look->line)
+                             : UserText{recording.message_name(flight.name, Language::english),
+                                        recording.message_name(flight.name, Language::spanish)});
+  auto found = std::ranges::find_if(cast.line_names, [&](const UserText& other) { return other == name; });
+  if (found == cast.line_names.end()) found = cast.line_names.insert(found, name);
+  return static_cast<std::uint16_t>(found - cast.line_names.begin());
+}
+
 void add_calls(const Recording& recording, Cast& cast) {
   const std::size_t count = cast.cards.size();
   std::map<std::size_t, std::uint32_t> call_of;
+  std::map<const MessageInfo*, std::uint16_t> line_of;
   for (const Flight& flight : recording.flights) {
     if (std::max(flight.from.index(), flight.to.index()) >= cast.card_of.size()) continue;
     const std::size_t from = cast.card_of[flight.from.index()], to = cast.card_of[flight.to.index()];
-    if (from == to || (count > kMostBadgeNodes && cast.cards[from].role == cast.cards[to].role)) continue;
+    if (from == to || std::max(from, to) == kNone ||
+        (count > kMostBadgeNodes && cast.cards[from].role == cast.cards[to].role))
+      continue;
     std::uint32_t& number =
         call_of.try_emplace(std::min(from, to) * count + std::max(from, to), kNone).first->second;
     if (number == kNone) {
@@ -132,13 +204,15 @@ void add_calls(const Recording& recording, Cast& cast) {
       cast.calls.push_back(calls_first(cast.cards[from], cast.cards[to], flight) ? Call{from, to}
                                                                                  : Call{to, from});
     }
-    cast.has_losses = cast.has_losses || flight.fate == Flight::Fate::dropped;
+    if (cast.use_of(flight) < MessageUse::shown) continue;
+    const bool is_lost = flight.fate == Flight::Fate::dropped;
+    cast.has_losses = cast.has_losses || is_lost;
+    const auto [line, is_new] = line_of.try_emplace(flight.message);
+    if (is_new) line->second = line_number(flight, recording, cast);
     Call& call = cast.calls[number];
-    if (call.caller != from) continue;
-    call.sent.push_back(flight.sent);
-    if (flight.fate == Flight::Fate::dropped) call.lost.push_back(flight.ended);
+    (call.caller == from ? call.forth : call.back)
+        .push_back({flight.sent, std::min(flight.ended, flight.waits_from), line->second, is_lost});
   }
-  for (Call& call : cast.calls) std::ranges::sort(call.lost);
 }
 
 /// The nodes of a group are replicas, and share a tier. So do stores that copy from each other. A call that
@@ -182,10 +256,17 @@ double share_of_run(SimTime t, const Cast& cast) {
 void add_sample(const Moment& moment, Cast& cast) {
   for (Card& card : cast.cards) {
     const NodeLook& look = moment.nodes[card.node().index()];
-    if (look.shows_view && !look.together.empty()) {
+    cast.has_gaps = cast.has_gaps || !moment.exists(card.node());
+    if (look.shows_view && !look.together.empty() && !cast.is_in_background[card.group.index()]) {
       card.has_view = true;
       cast.seen = set_union(cast.seen, set_union(look.together, look.failed));
     }
+    for (const NodeTitle& title : look.titles)
+      if (title.is_unique && std::ranges::none_of(cast.duties, [&](const Cast::Duty& duty) {
+            return duty.is(title, *cast.blueprint);
+          }))
+        cast.duties.push_back(
+            {title.word, cast.blueprint->wiring->layers[title.layer.index()].name, moment.time});
     card.has_log = card.has_log || (card.is_peer() && moment.logs.has(card.node()));
     if (moment.state_badges.empty()) continue;
     const StateBadge& badge = moment.state_badges[card.node().index()];
@@ -278,14 +359,42 @@ UserText Cast::shown(const UserText& text) const {
 
 Cast cast_of(const Recording& recording, bool has_display_names) {
   Cast cast{recording.blueprint, recording.samples, recording.bands, has_display_names};
+  cast.quoting = cast.blueprint->scenario.node_count() <= Moment::kMostBelievers
+                     ? with_quoted_names(*cast.blueprint)
+                     : cast.blueprint;
   add_cards(recording, cast);
+  cast.has_machines = has_machine_cards(cast);
+  add_message_uses(recording, cast);
   add_calls(recording, cast);
   add_tiers(cast);
   for (const auto& moment : cast.samples) add_sample(*moment, cast);
+  cast.has_tray = std::ranges::any_of(
+      cast.samples, [&](const auto& moment) { return !tray_at(*moment, cast).residents.empty(); });
   add_client_curves(recording, cast);
   scale_curves(cast);
   add_short_names(cast);
   return cast;
+}
+
+MessageUse Cast::use_of(const Flight& flight) const {
+  if (std::max(flight.from.index(), flight.to.index()) >= card_of.size() || is_hidden[flight.name])
+    return MessageUse::hidden;
+  const std::uint32_t from = card_of[flight.from.index()], to = card_of[flight.to.index()];
+  if (from == to || std::max(from, to) == kNone) return MessageUse::hidden;
+  const MessageInfo* const message = flight.message;
+  const MessageUse shown = has_plain_links ? MessageUse::shown : MessageUse::on_line;
+  if (is_named[flight.name] || message == nullptr) return shown;
+  if (!hides_routine) return message->answers.empty() ? shown : MessageUse::routine;
+  const bool is_routine = is_in_background[cards[from].group.index()] ||
+                          (cards[from].role != NodeRole::client && of_other_layers.contains(message)) ||
+                          (message->look ? message->look->is_routine : !message->answers.empty());
+  return is_routine ? MessageUse::routine : shown;
+}
+
+std::size_t Cast::members_for(const NodeLook& look, const Moment& moment) const {
+  const auto counts = [&](NodeId node) { return moment.exists(node) || contains(look.together, node); };
+  return std::max(look.together.size(),
+                  has_gaps ? static_cast<std::size_t>(std::ranges::count_if(seen, counts)) : seen.size());
 }
 
 bool Cast::has_peers() const { return std::ranges::count_if(cards, &Card::is_peer) >= 2; }
@@ -294,7 +403,7 @@ Division division_at(const Moment& moment, const Cast& cast) {
   constexpr std::size_t kMostSides = 24;
   const CutPicture cuts = cuts_of(moment);
   if (!cuts.is_divided() || topology_of(*cast.blueprint) != nullptr) return {};
-  const bool has_peers = cast.has_peers();
+  const bool has_peers = cast.has_peers() || cast.has_machines;
   std::map<std::uint32_t, std::uint32_t> numbers;
   Division division;
   for (const Card& card : cast.cards) {

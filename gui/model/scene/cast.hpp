@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <map>
 #include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -43,14 +44,43 @@ struct Card {
   bool is_peer() const { return role == NodeRole::member || role == NodeRole::runtime; }
 };
 
+/// A message `on_line` is a dot, because its line has its name. The legend names the others. Pages have these
+/// numbers (gui/page/assets/scene.js).
+enum class MessageUse : std::uint8_t { hidden, routine, shown, on_line };
+
+/// A call is in use for this long after its last message.
+inline constexpr Duration kRateWindow = std::chrono::seconds{5};
+
+/// A message that a scene shows.
+struct Sending {
+  SimTime sent{}, ended{};
+  /// Its position among the names of lines.
+  std::uint16_t line = 0;
+  bool is_lost = false;
+};
+
 /// Two cards that exchange messages. The lower role calls. Among equals, the first sender calls.
 struct Call {
   std::size_t caller = 0, callee = 0;
-  /// When the caller sent a message, and when one of them was lost. Ascending.
-  std::vector<SimTime> sent{}, lost{};
+  /// In the order of sending.
+  std::vector<Sending> forth{}, back{};
+
+  bool is_shown() const { return !forth.empty() || !back.empty(); }
 };
 
 struct Cast {
+  /// A role that must be unique among the layers of one name.
+  struct Duty {
+    UserText word;
+    std::string layer;
+    /// The first sample in which a node has it.
+    SimTime since;
+
+    bool is(const NodeTitle& title, const Blueprint& run) const {
+      return title.is_unique && title.word == word && run.wiring->layers[title.layer.index()].name == layer;
+    }
+  };
+
   std::shared_ptr<const Blueprint> blueprint;
   /// As the recording has them.
   std::vector<std::shared_ptr<const Moment>> samples;
@@ -66,7 +96,30 @@ struct Cast {
   /// For those nodes, or for all if no node has a view. Empty if the run is too large for names.
   std::map<NodeId, UserText> short_names{};
   bool has_losses = false;
+  /// Several machines each run a node and its manager. These are then the rows of one card.
+  bool has_machines = false;
+  /// Some resident loses its node during the run.
+  bool has_tray = false;
+  /// Some slot has no pod at some time, or some node is absent.
+  bool has_gaps = false;
+  /// For sentences.
+  std::shared_ptr<const Blueprint> quoting{};
+  std::vector<Duty> duties{};
+  std::vector<UserText> line_names{};
+  /// By the position of its name: whether `subject` names a message, and whether it names only others.
+  std::vector<bool> is_named{}, is_hidden{};
+  /// The messages that only layers outside the subject receive. They count as routine.
+  std::set<const MessageInfo*> of_other_layers{};
+  /// Its lines are the links of a topology or the connections of peers, which have no names.
+  bool has_plain_links = false;
+  /// By group: see is_background().
+  std::vector<bool> is_in_background{};
+  /// False if the run has only routine messages. They are then its subject.
+  bool hides_routine = true;
 
+  MessageUse use_of(const Flight& flight) const;
+  /// The number of nodes that the node could see: those that exist now, and any other that it sees.
+  std::size_t members_for(const NodeLook& look, const Moment& moment) const;
   /// Whether there are at least two.
   bool has_peers() const;
   /// Applies the scenario's display names.

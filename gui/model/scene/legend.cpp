@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "gui/model/badges/badge_parts.hpp"
+#include "gui/model/scene/gauges.hpp"
 #include "gui/model/scene/scene.hpp"
 #include "gui/model/scene/tiles.hpp"
 #include "sim/base/say.hpp"
@@ -12,6 +14,8 @@ namespace {
 constexpr Text kSignUnreachable{"suspected", "bajo sospecha"};
 constexpr Text kSignUnique{"must be the only one", "solo puede haber uno"};
 constexpr Text kSignLeader{"leads those it reaches", "lidera a los que alcanza"};
+constexpr Text kSignRing{"time left: {}", "tiempo restante: {}"}, kSignTimer{"time left", "tiempo restante"},
+    kSignRequest{"a request", "una petición"}, kSignSlot{"a free slot", "un hueco libre"};
 constexpr Text kSignLost{"lost message", "mensaje perdido"};
 constexpr Text kSignRate{"messages a second", "mensajes por segundo"};
 constexpr Text kSignResponse{"curve: response time; red: failures",
@@ -25,14 +29,22 @@ constexpr Text kSignCommitted{"committed entry, with its term", "entrada confirm
 constexpr Text kSignUncommitted{"not known as committed", "no consta como confirmada"};
 
 struct SignsOfRun {
-  bool has_suspects = false, has_crown = false, has_leader = false, has_log = false, has_changes = false,
+  bool has_suspects = false, has_unique = false, has_leader = false, has_log = false, has_changes = false,
        has_lost_end = false;
-  UserText bar;
+  bool has_queue = false, has_slots = false, has_timer = false;
+  UserText bar, ring;
 
   void add(const Moment& moment) {
     for (const NodeLook& look : moment.nodes) {
       has_suspects = has_suspects || !look.failed.empty();
-      for (const NodeTitle& title : look.titles) (title.is_unique ? has_crown : has_leader) = true;
+      for (const NodeTitle& title : look.titles) (title.is_unique ? has_unique : has_leader) = true;
+    }
+    for (const StateBadge& badge : moment.state_badges) {
+      has_queue = has_queue || (badge.queue && badge.queue->workers > 0);
+      has_slots = has_slots || (badge.queue && badge.queue->places > 0);
+      for (const TimerLook& timer : badge.timers)
+        if (timer.kind == BadgeTimer::Kind::ring) ring = without_article(timer.label);
+        else has_timer = true;
     }
     for (const ConnectionLook& end : moment.connections) has_lost_end = has_lost_end || !end.is_open;
     for (const StateBadge& badge : moment.state_badges)
@@ -87,15 +99,25 @@ std::vector<LegendEntry> Scene::legend() const {
   add(has_cells,
       {box_shape(Depth::fill, square.grown(-1), 4, Paint::side1_soft, {Paint::side1, 1.2, Stroke::dashed})},
       say(kSignUncommitted));
-  add(run.has_crown, {icon_shape(Icon::crown, square, Paint::wait)}, say(kSignUnique));
-  add(run.has_leader, {icon_shape(Icon::leader, square, Paint::text)}, say(kSignLeader));
+  Shapes ring, timer;
+  draw_ring(0.7, square, Paint::wait_fill, ring);
+  draw_timer_bar(0.55, {1, 4, 24, 8}, timer);
+  add(!run.ring.empty() && form < Form::tile, ring, say(kSignRing, run.ring));
+  add(run.has_queue && form <= Form::compact, {box_shape(Depth::fill, square.grown(-2), 8, Paint::accent)},
+      say(kSignRequest));
+  add(run.has_slots && form <= Form::compact,
+      {box_shape(Depth::fill, square.grown(-2), 8, Paint::none, {Paint::line})}, say(kSignSlot));
+  add(run.has_timer && form < Form::token, timer, say(kSignTimer));
+  add(run.has_unique, {box_shape(Depth::fill, wide, 7, Paint::text)}, say(kSignUnique));
+  add(run.has_leader && form >= Form::token, {icon_shape(Icon::leader, square, Paint::text)},
+      say(kSignLeader));
   if (stage.arrangement.kind == Arrangement::Kind::grids) return entries;
   add(first.has_connections, {path_shape(line, {Paint::line, 2.2})}, say(kSignConnected));
   add(run.has_lost_end || (asks && first.has_connections),
       {path_shape(line, {Paint::harm, 1.6, Stroke::dotted})}, say(kSignGivenUp));
   add(run.has_log && form <= Form::compact,
       {box_shape(Depth::fill, wide, 4, Paint::none, {Paint::line, 1, Stroke::dashed})}, say(kGapLegend));
-  add(std::ranges::any_of(stage.lines, [](const CallLine& one) { return one.label.has_value(); }),
+  add(stage.arrangement.kind == Arrangement::Kind::flow && !stage.lines.empty(),
       {path_shape(line, {Paint::line, 2}), arrow_shape(line, Paint::line)}, say(kSignRate));
   add(asks || cast_.has_losses, {icon_shape(Icon::cross, square.grown(3), Paint::harm)}, say(kSignLost));
   add(has_curve(true), {icon_shape(Icon::client, square, Paint::dim)}, say(kSignResponse));

@@ -6,15 +6,14 @@
 #include <variant>
 
 #include "gui/model/map/layout.hpp"
+#include "gui/model/scene/call_lines.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 
 namespace netsplit::gui::scenes {
 namespace {
 
-constexpr Duration kRateWindow = std::chrono::seconds{5};
-constexpr Edge kLostEdge{Paint::harm, 2, Stroke::dashed}, kGivenUpEdge{Paint::harm, 1.6, Stroke::dotted},
-    kOpenEdge{Paint::line, 2.2};
+constexpr Edge kGivenUpEdge{Paint::harm, 1.6, Stroke::dotted}, kOpenEdge{Paint::line, 2.2};
 /// More faulty links are drawn thin, and without signs.
 constexpr std::size_t kMostSignedLinks = 8;
 constexpr Text kLinkQueue{"{} queued", "{} en cola"};
@@ -44,7 +43,8 @@ class LinkDrawer {
       if (stage_.arrangement.kind == Arrangement::Kind::topology && !drawn_.contains(link))
         shapes_.push_back(path_shape(route_of(link),
                                      stage_.arrangement.form == Form::tile ? Edge{Paint::line} : kOpenEdge));
-    for (const CallLine& line : stage_.lines) draw_call(line);
+    for (Shape& shape : call_shapes(cast_, stage_, moment_, has_walls_, drawn_, taken_))
+      shapes_.push_back(std::move(shape));
     for (const ConnectionLook& end : moment_.connections) draw_connection(end);
     return std::move(shapes_);
   }
@@ -64,11 +64,7 @@ class LinkDrawer {
     if (box) pill.draw(taken_.emplace_back(*box), shapes_);
   }
 
-  bool is_behind_wall(CardPair pair) const {
-    if (!has_walls_) return false;
-    const std::uint32_t a = stage_.division[pair.first], b = stage_.division[pair.second];
-    return a != b && a != kNone && b != kNone;
-  }
+  bool is_behind_wall(CardPair pair) const { return has_walls_ && stage_.are_apart(pair.first, pair.second); }
 
   void draw_faulty_links() {
     std::map<CardPair, LinkLook::Kind> faulty;
@@ -77,7 +73,9 @@ class LinkDrawer {
       // A single cut shows even if no message ever takes that link.
       const bool is_single = (moment_.links.size() <= 2 || has_grids()) && ordered(pair).second != kNone &&
                              pair.first != pair.second;
-      if ((!is_single && !linked_.contains(ordered(pair))) || is_behind_wall(pair)) continue;
+      if ((!is_single && !linked_.contains(ordered(pair))) || is_behind_wall(pair) ||
+          moment_.is_vacant(link.from) || moment_.is_vacant(link.to))
+        continue;
       LinkLook::Kind& worst = faulty.try_emplace(pair, link.kind).first->second;
       worst = std::min(worst, link.kind);
       // Many lines would hide the tiles. The head names their fault.
@@ -169,50 +167,6 @@ class LinkDrawer {
     Edge edge = end.is_open ? kOpenEdge : kGivenUpEdge;
     if (cast_.cards.size() > kMostSignedLinks) edge.width = 1;
     shapes_.push_back(path_shape(start_of(route_of(pair), 0.5), edge));
-  }
-
-  double recent(const std::vector<SimTime>& times) const {
-    return static_cast<double>(std::upper_bound(times.begin(), times.end(), moment_.time) -
-                               std::upper_bound(times.begin(), times.end(), moment_.time - kRateWindow));
-  }
-
-  /// A line grows with the root of its rate. It is red if it loses more than half, or if its end is out of
-  /// reach.
-  void draw_call(const CallLine& line) {
-    const Call& first = cast_.calls[line.calls.front()];
-    if (line.calls.size() == 1 && drawn_.contains(ordered({first.caller, first.callee}))) return;
-    if (stage_.arrangement.kind != Arrangement::Kind::flow && is_behind_wall({first.caller, first.callee}))
-      return;
-    double sent = 0, lost = 0;
-    bool is_open = false, has_begun = false;
-    for (const std::size_t number : line.calls) {
-      const Call& call = cast_.calls[number];
-      const NodeId to = cast_.cards[call.callee].node();
-      sent += recent(call.sent);
-      lost += recent(call.lost);
-      is_open = is_open || (moment_.can_reach(cast_.cards[call.caller].node(), to) &&
-                            moment_.nodes[to.index()].status == NodeStatus::up);
-      has_begun = has_begun || (!call.sent.empty() && call.sent.front() <= moment_.time);
-    }
-    // Among peers, a line that is not in use would give away who takes over.
-    if (sent == 0 && stage_.arrangement.kind != Arrangement::Kind::flow && stage_.lines.size() > 2) return;
-    const double rate =
-        sent /
-        std::max(1.0, std::chrono::duration<double>(std::min(kRateWindow, moment_.time - kStart)).count());
-    const bool is_lost = sent > 0 && (!is_open || 2 * lost > sent);
-    const Edge edge =
-        is_lost ? kLostEdge : Edge{Paint::line, std::min(4.0, 1 + std::round(std::sqrt(rate) * 0.6) / 2)};
-    shapes_.push_back(path_shape(start_of(line.path, 1 - std::min(0.5, 4 / length_of(line.path))), edge));
-    if (!cast_.cards[first.caller].is_peer() || !cast_.cards[first.callee].is_peer())
-      shapes_.push_back(arrow_shape(line.path, edge.ink));
-    if (!line.label || !has_begun ||
-        std::ranges::any_of(taken_, [&](const Box& box) { return box.overlaps(*line.label); }))
-      return;
-    const double shown = rate < 1 ? rate : std::round(rate);
-    const UserText words{number_text(shown, 2, Language::english) + "/s",
-                         number_text(shown, 2, Language::spanish) + "/s"};
-    Pill{words, is_lost ? Paint::harm : Paint::dim, Paint::surface, is_lost ? Paint::harm : Paint::border}
-        .draw(*line.label, shapes_);
   }
 
   const Cast& cast_;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 #include <iterator>
-#include <numbers>
 #include <variant>
 
 #include "gui/model/scene/links.hpp"
@@ -21,7 +20,7 @@ constexpr Text kFrameMachine{"machine {}", "máquina {}"};
 constexpr Text kFrameSide{"{0} of {1} nodes", "{0} de {1} nodos"};
 constexpr Text kFaultSince{"{0}, since {1}", "{0}, desde los {1}"};
 
-constexpr double kHeadRow = 30;
+constexpr double kHeadRow = 30, kNarrowRoom = 700;
 constexpr Paint kSideInks[] = {Paint::side1, Paint::side2, Paint::side3};
 constexpr Paint kSideGrounds[] = {Paint::side1_soft, Paint::side2_soft, Paint::side3_soft};
 
@@ -33,45 +32,6 @@ std::optional<Icon> link_fault_icon(const Band& band, const Blueprint& blueprint
     return Icon::cut;
   if (std::holds_alternative<verbs::Intrude>(verb)) return Icon::search;
   return traits_of(verb).undo == Undo::links ? std::optional(Icon::loss) : std::nullopt;
-}
-
-/// The line through the middles of a ring's cards. On an ellipse, they stand at equal angles.
-Path ring_through(const Frame& frame, const std::vector<Box>& cards) {
-  constexpr int kPieces = 60;
-  Path ring;
-  if (frame.kind == Frame::Kind::loop) {
-    for (std::size_t i = 0; i <= frame.cards.size(); ++i)
-      ring.push_back(cards[frame.cards[i % frame.cards.size()]].middle());
-    return ring;
-  }
-  const auto count = static_cast<double>(frame.cards.size());
-  Point middle, squares;
-  for (const std::size_t card : frame.cards)
-    middle = {middle.x + cards[card].middle().x / count, middle.y + cards[card].middle().y / count};
-  for (const std::size_t card : frame.cards)
-    squares = {squares.x + std::pow(cards[card].middle().x - middle.x, 2),
-               squares.y + std::pow(cards[card].middle().y - middle.y, 2)};
-  for (int i = 0; i <= kPieces; ++i) {
-    const double angle = 2 * std::numbers::pi * i / kPieces;
-    ring.push_back({std::clamp(middle.x + std::sqrt(2 * squares.x / count) * std::sin(angle), frame.box.x + 4,
-                               frame.box.right() - 4),
-                    std::clamp(middle.y + std::sqrt(2 * squares.y / count) * std::cos(angle), frame.box.y + 4,
-                               frame.box.bottom() - 4)});
-  }
-  return ring;
-}
-
-/// The names of the messages that only layers outside the scenario's subject receive.
-std::set<std::string> messages_of_other_layers(const Blueprint& blueprint) {
-  std::set<std::string> shown, others;
-  for (std::size_t l = 0; l < blueprint.protocols.size(); ++l) {
-    std::set<std::string>& names =
-        is_subject(LayerId{static_cast<std::uint16_t>(l)}, blueprint) ? shown : others;
-    for (const PortInfo& port : blueprint.protocols[l]->serves)
-      for (const MessageInfo& message : port.messages) names.emplace(message.name);
-  }
-  std::erase_if(others, [&](const std::string& name) { return shown.contains(name); });
-  return others;
 }
 
 Shapes in_painting_order(Shapes shapes) {
@@ -89,16 +49,17 @@ Shapes in_painting_order(Shapes shapes) {
 Scene::Scene(const Recording& recording, const Room& room, bool has_display_names)
     : cast_(cast_of(recording, has_display_names)),
       room_(room),
-      hidden_messages_(messages_of_other_layers(*recording.blueprint)) {
+      caption_(room.size.x < kNarrowRoom * room.zoom ? 52 : 38),
+      head_(caption_) {
   for (const auto& moment : cast_.samples) {
     if (const Division& sides = division(*moment); !sides.empty()) splits_[moment->time] = sides;
     if (std::ranges::any_of(moment->state_badges,
                             [](const StateBadge& badge) { return badge.shape.has_scene_line; }))
-      head_ = kHeadRow;
+      head_ = caption_ + kHeadRow;
   }
   if (std::ranges::any_of(
           cast_.bands, [&](const Band& band) { return link_fault_icon(band, *cast_.blueprint).has_value(); }))
-    head_ = kHeadRow;
+    head_ = caption_ + kHeadRow;
 }
 
 std::optional<Scene> Scene::of(const Recording& recording, const Room& room, bool has_display_names) {
@@ -147,14 +108,13 @@ void Scene::draw_frame(const Frame& frame, const Stage& stage, const Moment& mom
                                {is_machine ? Paint::line : Paint::none}));
   else if (is_split)
     shapes.push_back(box_shape(Depth::frame, {row.x, row.bottom() - 1, row.width, 2}, 0, ink));
-  if (frame.kind >= Frame::Kind::ring && !cast_.samples.front()->has_connections)
-    shapes.push_back(path_shape(ring_through(frame, stage.arrangement.placed.cards), {Paint::border, 5}));
   if (frame.kind == Frame::Kind::side) {
+    const auto is_member = [&](const Card& card) { return card.is_peer() && moment.exists(card.node()); };
     const auto own =
-        std::ranges::count_if(frame.cards, [&](std::size_t c) { return cast_.cards[c].is_peer(); });
+        std::ranges::count_if(frame.cards, [&](std::size_t c) { return is_member(cast_.cards[c]); });
     if (is_split && own > 0)
-      shapes.push_back(text_shape(say(kFrameSide, own, std::ranges::count_if(cast_.cards, &Card::is_peer)),
-                                  title, {has_tiles ? 16.0 : 14.0, ink, true}));
+      shapes.push_back(text_shape(say(kFrameSide, own, std::ranges::count_if(cast_.cards, is_member)), title,
+                                  {has_tiles ? 16.0 : 14.0, ink, true}));
   } else if (frame.has_title()) {
     const bool is_group = frame.kind == Frame::Kind::group;
     const UserText name = cast_.shown(both(frame.name)),
@@ -172,7 +132,7 @@ void Scene::draw_frame(const Frame& frame, const Stage& stage, const Moment& mom
 }
 
 /// Names the faults on links, above the first wall, counts the held messages, and compares the replicas.
-void Scene::draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) const {
+void Scene::draw_head(const Moment& moment, const Stage& stage, bool is_calm, Shapes& shapes) const {
   constexpr std::size_t kMostNamedFaults = 3;
   constexpr double kPillGap = 10;
   std::vector<Pill> pills;
@@ -183,16 +143,17 @@ void Scene::draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) 
           {say(kFaultSince, cast_.shown(fault_title(band.fault, *cast_.blueprint)), short_time(band.begin)),
            Paint::surface, Paint::harm, Paint::none, icon});
   }
-  if (moment.held != 0 && head_ > 0)
+  if (moment.held != 0 && head_ > caption_)
     pills.push_back({held_counter(moment), Paint::harm, Paint::surface, Paint::harm, Icon::pause});
-  if (const UserText line = scene_line(moment.state_badges, *cast_.blueprint); !line.empty() && head_ > 0)
+  if (const UserText line = scene_line(moment.state_badges, *cast_.blueprint);
+      !line.empty() && head_ > caption_ && !is_calm)
     pills.push_back({cast_.shown(line), Paint::text, Paint::surface, Paint::line});
   double needed = 0;
   for (const Pill& pill : pills) needed += pill.size().x + 2 * kPillGap;
   const Placed& placed = stage.arrangement.placed;
   const double room = stage.arrangement.whole.width, width = std::min(needed, room);
   const double middle = placed.walls.size() == 1 ? start_of(placed.walls.front(), 0.5).back().x : room / 2;
-  Box row{std::clamp(middle - width / 2, 0.0, room - width), 5, width, kHeadRow - 5};
+  Box row{std::clamp(middle - width / 2, 0.0, room - width), caption_ + 5, width, kHeadRow - 5};
   for (const Pill& pill : pills) {
     const Box cell = row.take_left((pill.size().x + 2 * kPillGap) * width / needed);
     pill.draw(Box::around(cell.middle(), {cell.width - kPillGap, cell.height}), shapes);
@@ -213,19 +174,25 @@ Shapes Scene::shapes(const Moment& moment, const Moment* earlier) const {
   for (Shape& shape : link_shapes(cast_, stage, moment, is_split)) shapes.push_back(std::move(shape));
   const CardState state{moment, side_colours(stage, is_split), earlier};
   for (std::size_t c = 0; c < cast_.cards.size(); ++c)
-    if (stage.arrangement.form == Form::tile)
+    if (moment.is_vacant(cast_.cards[c].node())) continue;
+    else if (stage.arrangement.form == Form::tile)
       draw_tile(cast_, cast_.cards[c], placed.cards[c], state, shapes);
     else
       for (Shape& shape : card_shapes(cast_, cast_.cards[c], placed.cards[c], stage.arrangement.form, state))
         shapes.push_back(std::move(shape));
-  draw_head(moment, stage, shapes);
+  const Box& whole = stage.arrangement.whole;
+  const Tray tray = cast_.has_tray ? tray_at(moment, cast_) : Tray{};
+  draw_tray(tray, moment, cast_, {12, whole.height - kTrayRow + 3, whole.width - 24, kTrayRow - 7}, shapes);
+  const Caption caption = caption_at(moment, cast_, division(moment), tray);
+  draw_head(moment, stage, caption.rank == CaptionRank::calm, shapes);
+  draw_caption(caption, {14, 6, whole.width - 28, caption_ - 6}, shapes);
   return in_painting_order(std::move(shapes));
 }
 
 Shapes Scene::opened(NodeId node, const Moment& moment) const {
   const Stage& stage = stage_at(moment);
   const std::uint32_t card = node.index() < cast_.card_of.size() ? cast_.card_of[node.index()] : kNone;
-  if (card == kNone || stage.arrangement.form <= Form::compact) return {};
+  if (card == kNone || moment.is_vacant(node) || stage.arrangement.form <= Form::compact) return {};
   if (whole_sizes_.empty() && cast_.cards.size() <= kMostCards) whole_sizes_ = card_sizes(cast_, Form::card);
   const Point size = whole_sizes_.empty() ? card_size(cast_, cast_.cards[card], Form::card, {moment, {}})
                                           : whole_sizes_[card];
@@ -239,9 +206,8 @@ Shapes Scene::opened(NodeId node, const Moment& moment) const {
   return in_painting_order(std::move(shapes));
 }
 
-bool Scene::shows_message(const std::string& name) const {
-  const std::vector<std::string>& shown = cast_.blueprint->scenario.shown_messages;
-  return shown.empty() ? !hidden_messages_.contains(name) : std::ranges::count(shown, name) > 0;
+Caption Scene::caption(const Moment& moment) const {
+  return caption_at(moment, cast_, division(moment), cast_.has_tray ? tray_at(moment, cast_) : Tray{});
 }
 
 }  // namespace netsplit::gui::scenes

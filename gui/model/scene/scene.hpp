@@ -3,15 +3,17 @@
 
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
+#include "gui/model/scene/caption.hpp"
 #include "gui/model/scene/stage.hpp"
 
 namespace netsplit::gui::scenes {
 
 inline constexpr std::size_t kMostLegendEntries = 6;
+
+inline constexpr Text kRoutineSwitch{"Routine messages", "Mensajes de rutina"};
 
 struct LegendEntry {
   /// In a box of 26 by 16 units.
@@ -36,8 +38,8 @@ class Scene {
   Shapes opened(NodeId node, const Moment& moment) const;
   /// The signs of the whole run. It leaves room for the names of two messages.
   std::vector<LegendEntry> legend() const;
-  /// Whether a message of that name is drawn.
-  bool shows_message(const std::string& name) const;
+  /// The sentence above the cards.
+  Caption caption(const Moment& moment) const;
 
  private:
   Scene(const Recording& recording, const Room& room, bool has_display_names);
@@ -45,12 +47,12 @@ class Scene {
   /// `is_split`: the stage's division acts now.
   std::vector<Paint> side_colours(const Stage& stage, bool is_split) const;
   void draw_frame(const Frame& frame, const Stage& stage, const Moment& moment, Shapes& shapes) const;
-  void draw_head(const Moment& moment, const Stage& stage, Shapes& shapes) const;
+  void draw_head(const Moment& moment, const Stage& stage, bool is_calm, Shapes& shapes) const;
 
   Cast cast_;
   Room room_;
-  std::set<std::string> hidden_messages_;
-  double head_ = 0;
+  /// The caption, and that with the row of faults below it.
+  double caption_, head_;
   /// The divisions of the samples that have one.
   std::map<SimTime, Division> splits_;
   mutable std::map<Division, Stage> stages_;

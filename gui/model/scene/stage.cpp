@@ -1,4 +1,5 @@
 #include "gui/model/scene/stage.hpp"
+#include "gui/model/scene/tray.hpp"
 
 #include <algorithm>
 #include <cmath>
@@ -6,16 +7,15 @@
 namespace netsplit::gui::scenes {
 namespace {
 
-constexpr Point kRateLabel{50, 22};
-/// More lines have no rates.
-constexpr std::size_t kMostLabelledLines = 14;
-
 bool has_card(const Frame& frame, std::size_t card) { return std::ranges::count(frame.cards, card) > 0; }
 
 }  // namespace
 
 Stage::Stage(const Cast& cast, Division sides, const Room& room, double head)
-    : division(std::move(sides)), arrangement(arrange(cast, division, room, head)), head_(head) {
+    : division(std::move(sides)),
+      arrangement(arrange(cast, division, room, head)),
+      head_(head),
+      foot_(cast.has_tray ? kTrayRow : 0) {
   if (arrangement.form != Form::tile) obstacles = arrangement.placed.cards;
   for (const Frame& frame : arrangement.placed.frames)
     if (frame.has_title()) obstacles.push_back(frame.title());
@@ -49,7 +49,7 @@ void Stage::add_routes_beside_logs(const Cast& cast) {
       const Point a{cards[from].right(), cards[from].middle().y}, b{cards[to].right(), cards[to].middle().y};
       if (from == to || !cast.cards[from].has_log || !cast.cards[to].has_log || std::abs(a.x - b.x) > 1)
         continue;
-      const double x = a.x + 16 + 24 * std::abs(a.y - b.y) / arrangement.whole.height;
+      const double x = a.x + 62;
       routes_[{from, to}] = {a, {x, a.y}, {x, b.y}, b};
     }
 }
@@ -67,7 +67,7 @@ const Frame* Stage::frame_for(std::size_t card, std::size_t other, const Cast& c
     if (arrangement.kind == Arrangement::Kind::flow && frame.kind == Frame::Kind::zone) continue;
     const auto is_partner = [&](std::size_t member) {
       return std::ranges::any_of(cast.calls, [&](const Call& call) {
-        return std::minmax(call.caller, call.callee) == std::minmax(member, other);
+        return call.is_shown() && std::minmax(call.caller, call.callee) == std::minmax(member, other);
       });
     };
     const auto partners = std::ranges::count_if(frame.cards, is_partner);
@@ -82,13 +82,15 @@ void Stage::add_lines(const Cast& cast) {
   for (std::size_t c = 0; c < cast.calls.size(); ++c) {
     const Call& call = cast.calls[c];
     const Card &caller = cast.cards[call.caller], &callee = cast.cards[call.callee];
-    // Peers show their views or their connections instead. Two of them have room for a line.
-    const bool is_pair =
-        std::ranges::count_if(cast.cards, &Card::is_peer) == 2 && !cast.samples.front()->has_connections;
-    if (caller.is_peer() && callee.is_peer() && !is_pair) continue;
-    if (caller.group == callee.group &&
-        (caller.role == NodeRole::service || cast.blueprint->scenario.groups[caller.group.index()].count > 3))
+    const bool is_in_machine = cast.has_machines && !caller.host.empty() && caller.host == callee.host;
+    const bool are_peers = caller.is_peer() && callee.is_peer();
+    if (!call.is_shown() || is_in_machine || (are_peers && cast.samples.front()->has_connections)) continue;
+    if (cast.has_machines ||
+        (are_peers ? std::ranges::count_if(cast.cards, &Card::is_peer) > 2 : caller.group == callee.group)) {
+      ends.emplace_back();
+      lines.push_back({{c}, {}, true});
       continue;
+    }
     const auto end_at = [&](std::size_t card, std::size_t other) {
       const Frame* const frame = frame_for(card, other, cast);
       return frame != nullptr ? &frame->box : &cards[card];
@@ -103,16 +105,9 @@ void Stage::add_lines(const Cast& cast) {
                                  : route(*own.first, *own.second, obstacles, true)});
     }
     lines[number].calls.push_back(c);
-    if (arrangement.kind != Arrangement::Kind::flow) continue;
     // Requests travel on their line, also if it ends at a frame.
     routes_[{call.caller, call.callee}] = lines[number].path;
     routes_[{call.callee, call.caller}] = reversed(lines[number].path);
-  }
-  if (arrangement.kind != Arrangement::Kind::flow || lines.size() > kMostLabelledLines) return;
-  std::vector<Box> taken;
-  for (CallLine& line : lines) {
-    if (length_of(line.path) > kRateLabel.x + 16) line.label = free_spot(line.path, kRateLabel, taken);
-    if (line.label) taken.push_back(*line.label);
   }
 }
 
@@ -156,13 +151,27 @@ double Stage::wall_share(const Path& path) const {
 }
 
 std::optional<Box> Stage::free_spot(const Path& path, Point size, const std::vector<Box>& taken) const {
-  for (const double share : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2}) {
-    const Box box = Box::around(start_of(path, share).back(), size);
+  Path spots;
+  for (const double share : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2})
+    spots.push_back(start_of(path, share).back());
+  const Point middle = spots.front();
+  spots.insert(spots.end(), {{middle.x, middle.y - size.y / 2 - 5},
+                             {middle.x + size.x / 2 + 6, middle.y},
+                             {middle.x - size.x / 2 - 6, middle.y}});
+  // A label must leave most of a short line free.
+  if (size.x > size.y && length_of(path) < 2 * size.x)
+    std::rotate(
+        spots.begin(),
+        spots.end() -
+            (std::abs(path.front().x - path.back().x) > std::abs(path.front().y - path.back().y) ? 3 : 2),
+        spots.end());
+  for (const Point spot : spots) {
+    const Box box = Box::around(spot, size);
     const auto covers = [&](const Box& other) { return box.grown(2).overlaps(other); };
     const auto covers_title = [&](const Frame& frame) {
       return frame.has_title() && covers(frame.title_row());
     };
-    if (box.x >= 0 && box.y >= head_ && arrangement.whole.contains({box.right(), box.bottom()}) &&
+    if (box.x >= 0 && box.y >= head_ && arrangement.whole.contains({box.right(), box.bottom() + foot_}) &&
         std::ranges::none_of(taken, covers) && std::ranges::none_of(arrangement.placed.cards, covers) &&
         std::ranges::none_of(arrangement.placed.frames, covers_title))
       return box;

@@ -16,8 +16,8 @@ struct CallLine {
   /// Positions among the calls of the cast.
   std::vector<std::size_t> calls;
   Path path{};
-  /// The room for its rate, if there is any.
-  std::optional<Box> label{};
+  /// It joins equals, and shows only while a message takes it. It then has the route of their cards.
+  bool is_passing = false;
 };
 
 class Stage {
@@ -30,9 +30,13 @@ class Stage {
   bool has_route(std::size_t from, std::size_t to) const;
   /// The route of a message. In a topology it passes through the nodes that forward it.
   Path message_route(NodeId from, NodeId to, const Cast& cast) const;
+  /// Whether two cards stand on different sides. Requires a division.
+  bool are_apart(std::size_t a, std::size_t b) const {
+    return division[a] != division[b] && division[a] != kNone && division[b] != kNone;
+  }
   /// The share of a route at which it meets a wall. 0.5 if it meets none.
   double wall_share(const Path& path) const;
-  /// A box of that size on the path that covers no card, no title and none of `taken`.
+  /// A box of that size on the path or beside it that covers no card, no title and none of `taken`.
   std::optional<Box> free_spot(const Path& path, Point size, const std::vector<Box>& taken) const;
 
   Division division;
@@ -48,7 +52,7 @@ class Stage {
   /// The frame that takes the line from `other` in the place of `card`. Null if the line goes to the card.
   const Frame* frame_for(std::size_t card, std::size_t other, const Cast& cast) const;
 
-  double head_;
+  double head_, foot_;
   /// Only for grids. By card: its innermost frame. By the frames of caller and callee: their line.
   std::vector<std::size_t> grid_of_;
   std::map<std::pair<std::size_t, std::size_t>, std::size_t> line_of_grids_;

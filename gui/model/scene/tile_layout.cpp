@@ -8,6 +8,7 @@
 
 #include "gui/model/map/layout.hpp"
 #include "gui/model/scene/tiles.hpp"
+#include "gui/model/scene/tray.hpp"
 
 namespace netsplit::gui::scenes {
 namespace {
@@ -183,6 +184,7 @@ Arrangement arrange_tiles(const Cast& cast, const Division& division, const Room
     made.whole = {0, 0, room.size.x / made.scale, room.size.y / made.scale};
     Box inside = made.whole.grown(-kTileMargin);
     inside.take_top(head);
+    if (cast.has_tray) inside.height -= kTrayRow;
     if (std::min(inside.width, inside.height) < kLeastWideTile) continue;
     std::optional<Placed> placed;
     if (has_links) placed = linked_tiles(*cast.blueprint, inside);

@@ -112,7 +112,7 @@ class Tile {
     shapes_.push_back(text_shape(both(count_text(seen)), row.take_right(26),
                                  {13, is_mistaken_ ? Paint::wait : Paint::dim, is_mistaken_, Align::right}));
     Box track = Box::around(row.middle(), {row.width, 8});
-    const double each = track.width / static_cast<double>(std::max(seen, std::ssize(cast_.seen)));
+    const double each = track.width / static_cast<double>(cast_.members_for(look_, moment_));
     shapes_.push_back(box_shape(Depth::fill, track, 2, Paint::sunken));
     shapes_.push_back(box_shape(Depth::ink, Box::around(track.middle(), {1.5, 14}), 0, Paint::text));
     shapes_.push_back(

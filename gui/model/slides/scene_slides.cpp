@@ -19,6 +19,7 @@ namespace {
 constexpr Box kWholeScene{kSlideMargin, 92, 1512, 744}, kSceneBesideText{kSlideMargin, 92, 1040, 744},
     kTextBesideScene{1114, 100, 442, 736}, kSceneAboveCaption{kSlideMargin, 92, 1512, 660},
     kFilmCaption{kSlideMargin, 780, 1512, 56};
+constexpr Text kSlideAnswer{"Answer: {}", "Respuesta: {}"};
 constexpr int kFilmFrames = 80, kFilmSeconds = 24;
 constexpr std::size_t kMostFilmMessages = 240;
 
@@ -56,13 +57,14 @@ Shapes scene_page(const Scene& scene, const Box& area, const Moment& moment) {
   return page;
 }
 
-/// In the largest letters that fit.
-Shapes stop_text(const Bookmark& stop, const Cast& cast, Language language) {
+/// In the largest letters that fit. With an answer, it has only the question and that answer.
+Shapes stop_text(const Bookmark& stop, const Answer* answer, const Cast& cast, Language language) {
   std::vector<std::pair<UserText, bool>> paragraphs;
-  if (!stop.says.empty()) paragraphs.emplace_back(stop.says, false);
+  if (!stop.says.empty() && answer == nullptr) paragraphs.emplace_back(stop.says, false);
   if (stop.question) {
-    paragraphs.emplace_back(stop.question->text, true);
-    if (const auto* options = std::get_if<std::vector<Question::Option>>(&stop.question->answer))
+    paragraphs.emplace_back(stop.question->text, answer == nullptr);
+    if (answer != nullptr) paragraphs.emplace_back(say(kSlideAnswer, answer->right), true);
+    else if (const auto* options = std::get_if<std::vector<Question::Option>>(&stop.question->answer))
       for (const Question::Option& option : *options)
         paragraphs.emplace_back(joined(both("○"), " ", option.says), false);
   }
@@ -70,8 +72,8 @@ Shapes stop_text(const Bookmark& stop, const Cast& cast, Language language) {
     Shapes shapes;
     Box room = kTextBesideScene;
     for (const auto& [text, is_bold] : paragraphs) {
-      for (const std::string& line :
-           lines_within(cast.shown(text).in(language), static_cast<std::size_t>(room.width / (0.54 * size))))
+      for (const std::string& line : lines_within(plain_names(cast.shown(text).in(language)),
+                                                  static_cast<std::size_t>(room.width / (0.54 * size))))
         shapes.push_back(
             text_shape(both(line), room.take_top(1.35 * size), {1.0 * size, Paint::text, is_bold}));
       room.take_top(0.6 * size);
@@ -135,8 +137,7 @@ std::string frame_messages(const Recording& recording, const Scene& scene, const
         flight->drop == Drop::no_route)
       continue;
     const std::uint32_t from = card_of[flight->from.index()], to = card_of[flight->to.index()];
-    if (from != to && stage.has_route(from, to) &&
-        scene.shows_message(recording.message_names[flight->name]) &&
+    if (scene.cast().use_of(*flight) >= MessageUse::shown && stage.has_route(from, to) &&
         (flight->fate == Flight::Fate::dropped || moment.gets_to(flight->from, flight->to)))
       shown.push_back(&*flight);
   }
@@ -159,16 +160,26 @@ pictures::Slides scene_slide(Player& player, SimTime time) {
   return slides;
 }
 
-pictures::Slides stop_slides(Player& player, Language language) {
+pictures::Slides stop_slides(Player& player, const Lesson& lesson, Language language) {
   const Scenario& scenario = player.recording().blueprint->scenario;
   pictures::Slides slides{scenario.called()};
   const auto scene = scenes::scene_in(scenes::kSceneBesideText, player);
   if (!scene) return slides;
-  for (const Bookmark& stop : bookmarks_of(scenario)) {
-    slides.pages.push_back(scenes::scene_page(*scene, scenes::kSceneBesideText, player.at(kStart + stop.at)));
-    for (pictures::Shape& line : scenes::stop_text(stop, scene->cast(), language))
+  const auto add_page = [&](const Bookmark& stop, SimTime time, const Answer* answer) {
+    slides.pages.push_back(scenes::scene_page(*scene, scenes::kSceneBesideText, player.at(time)));
+    for (pictures::Shape& line : scenes::stop_text(stop, answer, scene->cast(), language))
       slides.pages.back().push_back(std::move(line));
+  };
+  // An answer's scene must not give away a question that the run asks before it.
+  std::multimap<SimTime, std::pair<Bookmark, const Answer*>> pages;
+  for (const Bookmark& stop : bookmarks_of(scenario)) {
+    pages.insert({kStart + stop.at, {stop, nullptr}});
+    const KnownAnswer* const answer =
+        stop.question ? answer_to(stop, *player.recording().blueprint, lesson.answers) : nullptr;
+    if (answer != nullptr && !answer->right.empty())
+      pages.insert({shown_at(*stop.question, *answer, kStart + stop.at), {stop, answer}});
   }
+  for (const auto& [time, page] : pages) add_page(page.first, time, page.second);
   return slides;
 }
 

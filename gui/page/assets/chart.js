@@ -27,8 +27,15 @@ function showChart() {
 /** @param {{line?: number, expected?: number}} subject without a key, the diagram shows the run's result */
 async function openDiagram(subject) {
   play(false);
-  const drawing = run.diagram || ((await prepare()) && (await ask({ ask: "diagram", ...subject })));
-  if (!drawing.svg) return complain(drawing.trouble);
+  const form = element("diagram-excerpt"), isOpen = element("diagram").open;
+  if (!isOpen) form.reset();
+  // A recorded page has no simulator that could draw another part.
+  form.hidden = Boolean(run.diagram);
+  form.onsubmit = (/** @type {Event} */ event) => (event.preventDefault(), openDiagram(subject));
+  const excerpt = { period: element("diagram-period").value.trim(), nodes: element("diagram-nodes").value.trim() };
+  const drawing = run.diagram || ((await prepare()) && (await ask({ ask: "diagram", ...subject, ...excerpt })));
+  element("diagram-trouble").textContent = drawing.trouble ? pick(drawing.trouble) : "";
+  if (!drawing.svg) return isOpen || complain(drawing.trouble);
   element("diagram-picture").replaceChildren(themedPicture(drawing, text("diagram")));
   element("diagram-file").href = svgAddress(pick(drawing.svg));
   if (!element("diagram").open) element("diagram").showModal();

@@ -125,7 +125,7 @@ function takeMessages() {
     const [from, to, after, took, fate, name] = run.messages.slice(i, i + 6);
     sent += after;
     const [kind, , atTarget] = run.fates[fate];
-    messages.push({ from, to, sent, ended: took < 0 ? run.until + 1 : sent + took, fate, kind, atTarget, name });
+    messages.push({ from, to, sent, ended: took < 0 ? run.until + 1 : sent + took, fate, kind, atTarget, name, use: run.scenes.messageUses[i / 6] });
     if (took > longest && kind !== "open") longest = took;
   }
   /// Messages so large that others wait behind them have a size.

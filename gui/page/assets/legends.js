@@ -43,6 +43,8 @@ function showLegends() {
   const badges = scene.film ? sceneLegend() : [];
   const add = (when, draw, words) => when && badges.push(legendItem(draw, words));
   kinds.named = "";
+  kinds.seen.clear();
+  element("kinds").replaceChildren();
   element("kinds").hidden = !messages.length || !showsKinds();
   badges.splice(MOST_LEGEND_ENTRIES - (showsKinds() ? 1 : 0));
   kinds.most = MOST_LEGEND_ENTRIES - badges.length;

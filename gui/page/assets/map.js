@@ -10,6 +10,8 @@ function takeMap() {
   scene.film = undefined;
   document.body.classList.toggle("lacks-messages", run.messagesFrom > run.from || run.messagesUntil < run.until);
   mapCanvas.tabIndex = run.badgeChanges.length ? 0 : -1;
+  routineSwitch.parentElement.hidden = !run.scenes.messageUses.includes(ROUTINE_MESSAGE);
+  routineSwitch.onchange = later;
 }
 
 function layOutMap() {
@@ -40,7 +42,7 @@ function slowedMessages(t, least) {
   let shown = [];
   for (let i = countUntil(sentTimes, t - least - least / SLOTS); i < messages.length && sentTimes[i] <= t; ++i) {
     const m = messages[i], slot = [m.from, m.to, Math.floor((m.sent * SLOTS) / least)].join();
-    if (m.kind !== "ok" || m.ended - m.sent >= least) continue;
+    if (m.kind !== "ok" || m.ended - m.sent >= least || !routeOf(m)) continue;
     if ((m.bytes || !slots.has(slot)) && t < m.sent + least && !(t > m.ended && isCut(m))) shown.push(i);
     slots.add(slot);
   }
@@ -76,12 +78,12 @@ function drawFlying(pen, t, fade) {
     pen.strokeStyle = pen.fillStyle = colour("--accent");
     pen.lineWidth = 1;
     if (m.bytes) return lorries.push([x, y, angle, m.bytes]);
-    if (showsKinds()) {
+    if (showsKinds() && m.use !== MESSAGE_ON_LINE) {
       small.add(m.name);
       return drawKind(pen, m.name, x, y, angle, 5.5);
     }
     pen.beginPath();
-    pen.arc(x, y, 3.5, 0, 2 * Math.PI);
+    pen.arc(x, y, showsKinds() ? 4.5 : 3.5, 0, 2 * Math.PI);
     pen.fill();
   });
   for (const place of lorries) lorry(pen, ...place);

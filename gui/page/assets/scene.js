@@ -1,6 +1,8 @@
 // Paints the shapes that gui/model/scene has laid out, as gui/page/replay_scene.cpp writes them. Lengths are in tenths of a unit.
 const BOX_SHAPE = 0, TEXT_SHAPE = 1, ICON_SHAPE = 2, CURVE_SHAPE = 4, CARD_DEPTH = 2;
 const MOST_LEGEND_ENTRIES = 6;
+const ROUTINE_MESSAGE = "1", MESSAGE_ON_LINE = "3";
+const routineSwitch = element("routine");
 
 /** @typedef {{x: number, y: number}} Spot */
 /** @typedef {{x: number, y: number, width: number, height: number}} CardBox */
@@ -62,6 +64,8 @@ function showFrame(t) {
   scene.shown.sort(({ shape: a }, { shape: b }) => a[1] - b[1] || b[6] - a[6]);
 }
 
+const captionAt = (/** @type {number} */ t) => (scene.film ? pick(run.scenes.texts[run.scenes.captions[Math.max(0, countUntil(run.scenes.times, t) - 1)]]) : "");
+
 const paintOf = (/** @type {number} */ paint) => (run.scenes.paints[paint] ? colour("--paint-" + run.scenes.paints[paint]) : "transparent");
 
 /**
@@ -82,13 +86,23 @@ function roundedBox({ x, y, width, height }, radius) {
  * @param {string} words
  * @param {CardBox} box
  * @param {number[]} lettering
+ * @param {string} [red] a part of the words
  */
-function paintText(pen, words, { x, y, width, height }, [isBold, align, isStruck]) {
+function paintText(pen, words, { x, y, width, height }, [isBold, align, isStruck], red) {
   pen.font = `${isBold ? 600 : 400} ${height}px ${fontFamily}`;
   pen.textAlign = "left";
   pen.textBaseline = "alphabetic";
   const used = Math.min(width, pen.measureText(words).width), left = x + ((width - used) * align) / 2;
-  pen.fillText(words, left, y + 0.85 * height, width);
+  const place = red ? words.indexOf(red) : -1, base = y + 0.85 * height;
+  if (place < 0) pen.fillText(words, left, base, width);
+  else {
+    const at = (/** @type {number} */ letters) => pen.measureText(words.slice(0, letters)).width;
+    pen.transform(used / at(words.length), 0, 0, 1, left, base);
+    pen.fillText(words.slice(0, place), 0, 0);
+    pen.fillText(words.slice(place + red.length), at(place + red.length), 0);
+    pen.fillStyle = colour("--paint-harm");
+    pen.fillText(red, at(place), 0);
+  }
   if (isStruck) pen.fillRect(left, y + 0.5 * height, used, height / 12);
 }
 
@@ -118,7 +132,7 @@ function paintShape(pen, [kind, , , ink, x, y, width, height, ...rest], words, p
   pen.save();
   pen.strokeStyle = pen.fillStyle = paintOf(ink);
   pen.lineJoin = "round";
-  if (kind === TEXT_SHAPE) paintText(pen, pick(words), box, rest);
+  if (kind === TEXT_SHAPE) paintText(pen, pick(words), box, rest, pick(words.slice(2)));
   else if (kind === ICON_SHAPE) paintIcon(pen, rest[0], box);
   else {
     const path = kind === BOX_SHAPE ? roundedBox(box, radius) : new Path2D();
@@ -151,11 +165,12 @@ function spotOnRoute(points, share, margin) {
 }
 
 /**
- * @param {{from: number, to: number, name: number}} message
+ * @param {{from: number, to: number, use: string}} message
  * @returns {Route | undefined} undefined if the message is not drawn
  */
-function routeOf({ from, to, name }) {
-  return run.scenes.shownMessages[name] ? scene.routes.get([scene.film.cardOf[from], scene.film.cardOf[to]].join()) : undefined;
+function routeOf({ from, to, use }) {
+  const isShown = use > ROUTINE_MESSAGE || (use === ROUTINE_MESSAGE && routineSwitch.checked);
+  return isShown ? scene.routes.get([scene.film.cardOf[from], scene.film.cardOf[to]].join()) : undefined;
 }
 
 /**

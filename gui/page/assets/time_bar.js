@@ -3,8 +3,12 @@ const slider = element("playhead");
 const barRows = element("bar-rows");
 const MOST_FAULT_ROWS = 3;
 
+/// The end of the bar: see axis_end() in gui/model/playback/lesson.hpp.
+let barUntil = 0;
+const barLength = () => Math.max(barUntil - run.from, 1);
+
 /// The share of the run that has passed at t, as a style has it.
-const shareAt = (t) => ((Math.min(Math.max(t, run.from), run.until) - run.from) / Math.max(length, 1)) * 100 + "%";
+const shareAt = (t) => ((Math.min(Math.max(t, run.from), barUntil) - run.from) / barLength()) * 100 + "%";
 
 /// A row for each fault, however often it acts; those beyond a few have one together, but none that was made by hand.
 function faultRowsOfBar() {
@@ -33,7 +37,7 @@ let barOf;
 function takeBar() {
   barOf = [...faultRowsOfBar(), ...otherStepsOfBar(), ...conditions.map(({ name, spans }) => ({ name, kind: "wrong", spans }))];
   slider.min = run.from;
-  slider.max = run.until;
+  slider.max = barUntil = run.until;
 }
 
 function spanOfBar([begin, end]) {
@@ -46,7 +50,7 @@ function spanOfBar([begin, end]) {
 function showBar() {
   barRows.replaceChildren(...barOf.flatMap(({ name, kind, spans }) => {
     const label = made("span", "bar-name " + kind, pick(name)), track = made("span", "track " + kind);
-    track.append(...spans.map(spanOfBar));
+    track.append(...spans.filter(([begin]) => begin <= barUntil).map(spanOfBar));
     return [label, track];
   }));
   showStops();
@@ -56,7 +60,7 @@ function showBar() {
 /// Stops stand side by side where they would cover each other.
 function showStops() {
   const track = element("stops"), width = track.clientWidth, wide = 22;
-  const places = stops.map((stop) => ((stop.at - run.from) / Math.max(length, 1)) * width);
+  const places = stops.map((stop) => ((stop.at - run.from) / barLength()) * width);
   for (let i = 1; i < places.length; ++i) places[i] = Math.max(places[i], places[i - 1] + wide);
   for (let i = places.length - 1, most = width; i >= 0; --i, most -= wide) places[i] = Math.min(places[i], most);
   track.replaceChildren(...stops.map((stop, i) => {
@@ -73,8 +77,8 @@ function showStops() {
 }
 
 function showTicks() {
-  const track = element("ticks"), step = tickStep(length, Math.max(track.clientWidth / 80, 1)), ticks = [];
-  for (let t = Math.ceil(run.from / step) * step; t <= run.until; t += step) {
+  const track = element("ticks"), step = tickStep(barLength(), Math.max(track.clientWidth / 80, 1)), ticks = [];
+  for (let t = Math.ceil(run.from / step) * step; t <= barUntil; t += step) {
     const tick = made("span", "", tickText(t, step));
     tick.style.left = shareAt(t);
     ticks.push(tick);
@@ -84,6 +88,11 @@ function showTicks() {
 
 /// What is wrong is seen when it comes about: the class is asked about it before.
 function followBar(t) {
+  const until = t < run.earlyAxis ? run.earlyAxis : run.until;
+  if (until !== barUntil) {
+    slider.max = barUntil = until;
+    showBar();
+  }
   slider.value = Math.round(t);
   slider.setAttribute("aria-valuetext", timeText(t));
   element("playline").style.left = shareAt(t);
@@ -109,7 +118,7 @@ function beginBar() {
   const point = (event) => {
     if (!(event.buttons & 1)) return;
     const { left, width } = element("stops").getBoundingClientRect();
-    halt(run.from + ((event.clientX - left) / width) * length);
+    halt(run.from + ((event.clientX - left) / width) * barLength());
   };
   barRows.addEventListener("pointerdown", point);
   barRows.addEventListener("pointermove", point);

@@ -248,17 +248,19 @@ void Bank::end(Ctx& ctx, Lives::iterator live) {
 }
 
 void Bank::badge(const Bank& self, Badge& b) {
-  b.headings({"account", "cuenta"}, {"balance", "saldo"});
-  const auto add = [&](std::size_t number, Money balance) {
-    b.row({.name = Value::count(static_cast<std::int64_t>(number)),
-           .value = Value::quantity(Unit::money, balance.micro_usd)});
+  std::vector<BadgeResident> accounts;
+  const auto add = [&](std::string key, std::size_t number, Money balance) {
+    accounts.push_back(
+        {std::move(key), fmt::to_string(number), Value::quantity(Unit::money, balance.micro_usd)});
   };
   for (const auto& [label, live] : self.live_) {
-    if (const auto* account = std::get_if<Account>(&live.state)) add(account->number, account->balance);
+    if (const auto* account = std::get_if<Account>(&live.state))
+      add(label.text(), account->number, account->balance);
     const auto* ledger = std::get_if<Ledger>(&live.state);
     for (std::size_t i = 0; ledger != nullptr && i < ledger->balances.size(); ++i)
-      add(i, ledger->balances[i]);
+      add(fmt::to_string(i), i, ledger->balances[i]);
   }
+  b.residents({"account|accounts", "la cuenta|las cuentas"}, std::move(accounts));
 }
 
 void Bank::observe(Observed<Bank>& o) {

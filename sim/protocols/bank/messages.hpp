@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/label.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 
 namespace netsplit::banking {
@@ -31,6 +32,7 @@ struct OrderId {
 /// Take so much from one account to another.
 struct OrderTransfer {
   static constexpr std::string_view name = "order-transfer";
+  static constexpr MessageLook look{{"transfers", "transferencias"}};
   static constexpr std::string_view spanish = "una orden de transferencia|órdenes de transferencia";
   OperationId operation;
   std::uint64_t number = 0;
@@ -49,6 +51,7 @@ struct OrderTransfer {
 /// How much is on that account?
 struct AskBalance {
   static constexpr std::string_view name = "ask-balance";
+  static constexpr MessageLook look{{"balances", "saldos"}};
   static constexpr std::string_view spanish = "una consulta de saldo|consultas de saldo";
   OperationId operation;
   std::uint32_t account = 0;

@@ -192,6 +192,13 @@ void BankClient::on_message(Ctx& ctx, NodeId, const BooksSay& books) {
   ctx.history(books.operation, Outcome::ok, static_cast<std::size_t>(BankCall::read), 0, balances);
 }
 
+void BankClient::badge(const BankClient& self, Badge& b) {
+  // One request is nearly always in transit.
+  if (self.pending_.size() > 1) b.count({"pending", "pendientes"}, self.pending_.size());
+  else b.count({"done", "hechas"}, self.done_);
+  b.harm({"failed", "fallidas"}, self.refused_ + self.unknown_);
+}
+
 void BankClient::observe(Observed<BankClient>& o) {
   o.number(
       "pending", [](const BankClient& c) { return c.pending_.size(); },

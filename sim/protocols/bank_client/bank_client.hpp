@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/bank/account.hpp"
 #include "sim/protocols/services/pending_requests.hpp"
@@ -97,6 +98,7 @@ struct BankClient {
   void on_message(Context<BankClient>& ctx, NodeId from, const NotARoot& refused);
   void on_message(Context<BankClient>& ctx, NodeId from, const BooksSay& books);
 
+  static void badge(const BankClient& self, Badge& b);
   static void observe(Observed<BankClient>& o);
 
  private:

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 
 namespace netsplit::erlang {
@@ -63,6 +64,7 @@ struct ChallengeAck {
 };
 struct Tick {
   static constexpr std::string_view name = "tick";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un tic|tics";
   std::uint32_t wire_bytes() const { return 4; }
 };

@@ -1,4 +1,5 @@
 #include "sim/protocols/causal_broadcast/causal_broadcast.hpp"
+#include "sim/base/say.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -28,6 +29,19 @@ void CausalBroadcast::on_indication(Context<CausalBroadcast>& ctx, const Deliver
     ctx.measure(0, ctx.now() - next.since);
     ctx.indicate(Delivery{next.from, next.parcel.open<WithPast>().parcel});
   }
+}
+
+void CausalBroadcast::badge(const CausalBroadcast& self, Badge& b) {
+  b.headings({"delivered", "entregados"}, {"vector", "vector"});
+  for (const auto& [node, count] : self.delivered_.counts()) {
+    const auto last = static_cast<std::int64_t>(count);
+    BadgeRow row{.name = Value::set({node}), .value = Value::count(last), .received_up_to = last};
+    row.earlier = static_cast<std::size_t>(count - std::min<std::uint64_t>(count, Badge::kMostEntries));
+    for (auto number = static_cast<std::int64_t>(row.earlier) + 1; number <= last; ++number)
+      row.entries.push_back({fmt::to_string(number), number});
+    b.row(std::move(row));
+  }
+  b.queue({.label = {"held back", "retenidos"}, .length = self.waiting_.size()});
 }
 
 void CausalBroadcast::observe(Observed<CausalBroadcast>& o) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/base/vector_clock.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/broadcasting.hpp"
 
@@ -56,6 +57,7 @@ struct CausalBroadcast : Broadcasting {
   void on_request(Context<CausalBroadcast>& ctx, const Broadcast& broadcast);
   void on_indication(Context<CausalBroadcast>& ctx, const Delivery& delivery);
 
+  static void badge(const CausalBroadcast& self, Badge& b);
   static void observe(Observed<CausalBroadcast>& o);
   static void views(Views<CausalBroadcast>& v);
 

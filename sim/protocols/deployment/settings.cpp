@@ -158,6 +158,15 @@ void Controller::observe(Observed<Controller>& o) {
 void Controller::badge(const Controller& self, Badge& b) {
   b.count({"ready", "listos"}, self.ready_pods().size());
   b.value({"version", "versión"}, self.durable.wanted.version);
+  if (!self.durable.rollout) return;
+  const auto ready = std::ranges::count_if(self.durable.pods, [&](const PodRecord& pod) {
+    return self.is_fresh(pod) && pod.ready_since && !pod.is_terminating;
+  });
+  b.caption(
+      CaptionRank::activity,
+      {"{0} rolls out version {1}: {2} of {3} new pods {2:is|are} ready.",
+       "{0} despliega la versión {1}: {2} de {3} pods nuevos {2:está listo|están listos}."},
+      {Value::count(self.durable.wanted.version), Value::count(ready), Value::count(self.durable.replicas)});
 }
 
 }  // namespace netsplit::k8s

@@ -83,7 +83,7 @@ void Gossiper::observe(Observed<Gossiper>& o) {
            {"news items that the node has", "noticias que tiene el nodo"});
   o.number("telling", [](const Gossiper& g) { return static_cast<std::int64_t>(g.news_.hot()); },
            {"news items that the node is still spreading", "noticias que el nodo aún difunde"});
-  o.number("news-digest", [](const Gossiper& g) { return static_cast<std::int64_t>(g.news_.digest() >> 1); },
+  o.digest("news-digest", [](const Gossiper& g) { return static_cast<std::int64_t>(g.news_.digest() >> 1); },
            {"a digest of its news; equal news give equal digests",
             "un resumen (hash) de sus noticias; si las noticias coinciden, el resumen también"});
 }

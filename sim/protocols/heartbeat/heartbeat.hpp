@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/failure_detector.hpp"
 #include "sim/protocols/services/monitor.hpp"
@@ -16,6 +17,7 @@ namespace netsplit {
 /// "I am alive." It carries nothing else.
 struct Beat {
   static constexpr std::string_view name = "beat";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un latido|latidos";
 };
 

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/event_log.hpp"
 
@@ -16,6 +17,7 @@ inline constexpr std::uint32_t kEntryBytes = 40;
 /// Keep this event, or snapshot. Asked again, it is the same one.
 struct Append {
   static constexpr std::string_view name = "append";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una anotación|anotaciones";
   std::uint64_t request = 0;
   Label entity;
@@ -34,6 +36,7 @@ struct Append {
 /// What is in that journal: the newest snapshot and what follows it, or what follows that number?
 struct Replay {
   static constexpr std::string_view name = "replay";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una petición de relectura|peticiones de relectura";
   std::uint64_t request = 0;
   Label entity;

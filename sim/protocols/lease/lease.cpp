@@ -21,6 +21,19 @@ void Lease::Config::fields(Fields<Config>& f) {
   f("work", &Config::work, {"time that an answer takes", "tiempo que tarda una respuesta"});
 }
 
+void Lease::badge(const Lease& self, Badge& b) {
+  const Durable& lease = self.durable;
+  const LocalTime ends = lease.heard + b.config<Config>().heartbeat_timeout;
+  if (lease.owner == kNobody || ends <= b.now())
+    b.value({"lease", "concesión"},
+            lease.singleton_owner == kNobody ? Text{"free", "libre"} : Text{"singleton", "singleton"});
+  else
+    b.timer({.label = {"the lease of {}", "la concesión de {}"},
+             .start = lease.heard,
+             .deadline = ends,
+             .about = lease.owner});
+}
+
 void Lease::observe(Observed<Lease>& o) {
   o.nodes("owner",
           [](const Lease& l) { return l.durable.owner == kNobody ? NodeSet{} : NodeSet{l.durable.owner}; },

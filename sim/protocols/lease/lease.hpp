@@ -6,6 +6,7 @@
 #include <deque>
 #include <string_view>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/lease.hpp"
 
@@ -80,6 +81,7 @@ struct Lease {
   void on_message(Context<Lease>& ctx, NodeId from, const leasing::AcquireForSingleton& acquire);
   void on_message(Context<Lease>& ctx, NodeId from, const leasing::ReleaseForSingleton&);
   void on_timer(Context<Lease>& ctx, Timer);
+  static void badge(const Lease& self, Badge& b);
   static void observe(Observed<Lease>& o);
   static void views(Views<Lease>& v);
 

@@ -100,6 +100,7 @@ void LeaseStore::on_indication(Ctx& ctx, const consensus::LeaderChanged& change)
   if (!is_leader_) return;
   for (auto& [client, lease] : leases_) {
     lease.is_expired = false;
+    lease.extended = ctx.now() + change.election_timeout;
     ctx.arm(Timer::lease, lease.ttl + change.election_timeout + kExpiryCheck, client);
   }
 }
@@ -163,8 +164,15 @@ void LeaseStore::observe(Observed<LeaseStore>& o) {
 }
 
 void LeaseStore::badge(const LeaseStore& self, Badge& b) {
-  b.value({"key", "clave"}, Value::set(self.holders()));
-  b.value({"leases", "concesiones"}, self.leases_.size());
+  const NodeSet holders = self.holders();
+  const auto lease = holders.empty() ? self.leases_.end() : self.leases_.find(holders.front());
+  // Only the leader's clock ends a lease.
+  if (!self.is_leader_ || lease == self.leases_.end()) return b.value({"key", "clave"}, Value::set(holders));
+  const LocalTime start = std::max(lease->second.renewed, lease->second.extended);
+  b.timer({.label = {"the lease of {}", "la concesión de {}"},
+           .start = start,
+           .deadline = start + lease->second.ttl + kExpiryCheck,
+           .about = lease->first});
 }
 
 }  // namespace netsplit::lease_store

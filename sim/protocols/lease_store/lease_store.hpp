@@ -67,6 +67,8 @@ struct LeaseStore {
     /// These are not replicated.
     LocalTime renewed{};
     bool is_expired = false;
+    /// A new leader gives each lease its whole time again, from this time on.
+    LocalTime extended{};
   };
 
   OperationId propose(Ctx& ctx, NodeId client, const leased_keys::Request& request);

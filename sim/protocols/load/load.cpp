@@ -149,6 +149,7 @@ void Load::send(Ctx& ctx, Pending request) {
       connections_.send(ctx, config.transport, request.target,
                         serving::Request{number, config.patience, again, operation_, request.key});
   pending_[number] = request;
+  if (!unserved_since_) unserved_since_ = ctx.now();
   if (request.timed) ctx.arm(Timer::patience, config.patience, About{number});
   retries_.send(ctx, again, last_failure_);
 }
@@ -161,6 +162,7 @@ void Load::on_message(Ctx& ctx, NodeId from, const serving::Reply& reply) {
   if (reply.result == serving::Result::ok) {
     const Duration took = ctx.now() - request->second.begun;
     ctx.measure(0, took);
+    unserved_since_.reset();
     recent_response_ = done_ == 0 ? took : recent_response_ + (took - recent_response_) / kRecentAnswers;
     return end(ctx, request, reply.result);
   }
@@ -210,9 +212,21 @@ void Load::tell_of_outage(Ctx& ctx, bool served) {
 }
 
 void Load::badge(const Load& self, Badge& b) {
-  b.count({"response", "respuesta"}, self.done_ == 0
-                                         ? Value::text("–")
-                                         : Value::quantity(Unit::duration, self.recent_response_.count()));
+  // The last response time is stale once a request has waited much longer.
+  const Duration waited =
+      std::chrono::round<std::chrono::seconds>(b.now() - self.unserved_since_.value_or(b.now()));
+  if (waited > std::max<Duration>(std::chrono::seconds{1}, 2 * self.recent_response_)) {
+    const Value time = Value::quantity(Unit::duration, waited.count());
+    b.harm({"no answer for", "sin respuesta"}, time);
+    b.caption(
+        CaptionRank::harm,
+        {"[No request of {0} has succeeded] for {1}.", "[Ninguna petición de {0} sale bien] desde hace {1}."},
+        {time});
+  } else {
+    b.count({"response", "respuesta"}, self.done_ == 0
+                                           ? Value::text("–")
+                                           : Value::quantity(Unit::duration, self.recent_response_.count()));
+  }
   b.harm({"failed", "fallidas"}, self.refused_ + self.failed_ + self.unknown_);
 }
 

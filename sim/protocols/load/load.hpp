@@ -182,6 +182,8 @@ struct Load {
   std::uint64_t retried_ = 0;
   /// A moving average of the successful answers, for the badge.
   Duration recent_response_{0};
+  /// When it sent its first request since the last success.
+  std::optional<LocalTime> unserved_since_;
   resilience::RetryBudget budget_;
 
   /// By target: the last thing that came from there.

@@ -285,8 +285,23 @@ std::size_t LoadBalancer::place_of(NodeId node) const {
 }
 
 void LoadBalancer::badge(const LoadBalancer& self, Badge& b) {
-  b.count({"connections", "conexiones"}, self.pending_.size());
+  if (const auto* const reported = std::get_if<ReportedLoad>(&b.config<Config>().policy)) {
+    b.headings({"reported load", "carga declarada"}, {});
+    for (const Target& target : self.targets_)
+      b.row({.name = Value::set({target.node}), .value = Value::count(target.reported)});
+    b.timer({"the next report", "el próximo informe"}, Timer::report, reported->period);
+  } else {
+    b.count({"connections", "conexiones"}, self.pending_.size());
+  }
   b.harm({"refused", "rechazadas"}, self.refused_);
+  NodeSet left_out;
+  for (std::uint32_t place = 0; place < self.targets_.size(); ++place)
+    if (self.health_[place].out_since > LocalTime{} && !std::ranges::binary_search(self.in_, place))
+      left_out.push_back(self.targets_[place].node);
+  if (!left_out.empty() && self.durable.published.empty())
+    b.caption(CaptionRank::activity,
+              {"{0} {0:has|have} taken {1} out of rotation.", "{0} {0:ha|han} sacado a {1} de la rotación."},
+              {Value::set(left_out)});
 }
 
 void LoadBalancer::observe(Observed<LoadBalancer>& o) {

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "sim/base/node_set.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -30,6 +31,7 @@ struct BootstrapSettings {
 
 struct AskSeedNodes {
   static constexpr std::string_view name = "ask-seed-nodes";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish =
       "una pregunta por los nodos semilla|preguntas por los nodos semilla";
 };

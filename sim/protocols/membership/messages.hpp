@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/membership/gossip.hpp"
 #include "sim/protocols/services/life_watch.hpp"
@@ -58,6 +59,7 @@ struct Welcome {
 /// All that the sender knows, for that life of the receiver and no other.
 struct GossipEnvelope {
   static constexpr std::string_view name = "gossip";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un rumor|rumores";
   UniqueAddress from, to;
   Gossip gossip;
@@ -67,6 +69,7 @@ struct GossipEnvelope {
 /// Which version the sender has, and a digest of who has seen it.
 struct GossipStatus {
   static constexpr std::string_view name = "gossip-status";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un resumen de rumores|resúmenes de rumores";
   UniqueAddress from;
   Shared<VectorClock> version;

@@ -278,7 +278,7 @@ void Mnesia::observe(Observed<Mnesia>& o) {
            "nodos conectados con los que tiene una base de datos incoherente"});
   o.number("rows", [](const Mnesia& m) { return m.durable.table.rows.size(); },
            {"rows in its copy", "filas de su copia"});
-  o.number("store", [](const Mnesia& m) { return digest_of(m.durable.table); },
+  o.digest("store", [](const Mnesia& m) { return digest_of(m.durable.table); },
            {"a digest of its rows; equal rows give equal digests",
             "un resumen (hash) de sus filas; si las filas coinciden, el resumen también"});
 }

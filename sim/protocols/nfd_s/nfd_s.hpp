@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/failure_detector.hpp"
 #include "sim/protocols/services/monitor.hpp"
@@ -19,6 +20,7 @@ namespace netsplit {
 /// a monitor that has another interval for a while.
 struct NfdHeartbeat {
   static constexpr std::string_view name = "heartbeat";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un latido|latidos";
   /// On the sender's wall clock: a multiple of its interval, or its phase more than one.
   WallTime sigma{};

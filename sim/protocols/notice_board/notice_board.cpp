@@ -42,7 +42,7 @@ void NoticeBoard::badge(const NoticeBoard& self, Badge& b) {
 void NoticeBoard::observe(Observed<NoticeBoard>& o) {
   o.number("notes", [](const NoticeBoard& b) { return b.shown_.size(); },
            {"notes on its board", "notas en su tablón"});
-  o.number("order", [](const NoticeBoard& b) { return static_cast<std::int64_t>(b.order_ >> 1U); },
+  o.digest("order", [](const NoticeBoard& b) { return static_cast<std::int64_t>(b.order_ >> 1U); },
            {"a hash of the board: equal for boards with the same notes in the same order",
             "un hash del tablón: coincide en los tablones con las mismas notas en el mismo orden"});
 }

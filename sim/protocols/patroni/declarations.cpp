@@ -143,6 +143,13 @@ void Patroni::observe(Observed<Patroni>& o) {
 }
 
 void Patroni::badge(const Patroni& self, Badge& b) {
+  b.state(self.has_key_ ? Text{"has the key", "tiene la clave"} : Text{"agent", "agente"});
+  // An answer of the store usually takes milliseconds.
+  if (self.has_key_ && self.step_ == Step::asking_store &&
+      b.now() - self.asked_store_ > std::chrono::milliseconds{500})
+    return b.timer({{"retry_timeout", "retry_timeout"},
+                    self.asked_store_,
+                    self.asked_store_ + b.config<Config>().timers().retry_timeout});
   if (!self.has_store_) b.value({"key", "clave"}, Text{"no answer", "sin respuesta"});
   else b.value({"key", "clave"}, Value::set(self.leader() == kNobody ? NodeSet{} : NodeSet{self.leader()}));
 }

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/phi_accrual/phi_detector.hpp"
 #include "sim/protocols/services/failure_detector.hpp"
@@ -19,6 +20,7 @@ namespace netsplit {
 /// "Are you alive?", from the watcher, and which life of it asks.
 struct PhiHeartbeat {
   static constexpr std::string_view name = "heartbeat";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un latido|latidos";
   std::int64_t uid = 0;
 };

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/primary_backup/replicated_log.hpp"
 
@@ -13,6 +14,7 @@ namespace netsplit::primary_backup {
 /// "I am the primary of this epoch", to everybody, again and again; after a heal it deposes the old primary.
 struct Lead {
   static constexpr std::string_view name = "lead";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un anuncio del primario|anuncios del primario";
   Epoch epoch;
   /// The end of the primary's log, and how far it is committed.
@@ -25,6 +27,7 @@ struct Lead {
 /// Entries of the log that follow `previous`.
 struct Replicate {
   static constexpr std::string_view name = "replicate";
+  static constexpr MessageLook look{{"replication", "replicación"}};
   static constexpr std::string_view spanish = "una réplica de escrituras|réplicas de escrituras";
   Epoch epoch;
   Index previous;

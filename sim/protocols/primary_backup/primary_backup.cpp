@@ -180,7 +180,7 @@ void PrimaryBackup::observe(Observed<PrimaryBackup>& o) {
   o.number("waiting", [](const PrimaryBackup& p) { return p.waiting_.size(); },
            {"client operations that wait for other replicas",
             "operaciones de clientes que esperan a las réplicas"});
-  o.number(
+  o.digest(
       "store", [](const PrimaryBackup& p) { return p.durable.log.registers().digest() >> 1; },
       {"a digest of its committed registers; equal registers give equal digests",
        "un resumen (hash) de sus registros confirmados; si los registros coinciden, el resumen también"});

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/primary_backup/replicated_log.hpp"
 #include "sim/protocols/services/register.hpp"
@@ -31,6 +32,7 @@ struct Written {
 /// A replica to its primary, when they are connected: "this is what I have, send me what follows".
 struct StartStreaming {
   static constexpr std::string_view name = "start-streaming";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una petición de escrituras|peticiones de escrituras";
   std::vector<Run> runs;
   std::size_t wire_bytes() const { return runs.size() * sizeof(Run); }
@@ -39,6 +41,7 @@ struct StartStreaming {
 /// The writes that follow `previous`. None: a sign of life.
 struct Ship {
   static constexpr std::string_view name = "ship";
+  static constexpr MessageLook look{{"replication", "replicación"}};
   static constexpr std::string_view spanish = "un envío de escrituras|envíos de escrituras";
   Epoch epoch;
   Index previous;

@@ -119,9 +119,19 @@ std::vector<UserText> PrimaryReplica::advise(const Config& config, const Surroun
 }
 
 void PrimaryReplica::badge(const PrimaryReplica& self, Badge& b) {
-  b.count({"received", "recibidas"}, self.durable.log.last().value);
-  if (!self.is_running()) b.value({"server", "servidor"}, Text{"stopped", "parado"});
-  else b.count({"applied", "aplicadas"}, self.durable.log.committed().value);
+  // By admin::State.
+  constexpr Text kWords[] = {{"replica", "réplica"},        {"promoting", "en promoción"},
+                             {"read-only", "solo lectura"}, {"stopping", "deteniéndose"},
+                             {"stopped", "parado"},         {"starting", "arrancando"}};
+  if (!self.takes_writes()) b.state(kWords[static_cast<std::size_t>(self.state())]);
+  const ReplicatedLog& log = self.durable.log;
+  BadgeWrites writes{.is_source = self.takes_writes()};
+  for (const primary_backup::Run& run : log.runs())
+    writes.stretches.push_back(
+        {std::uint64_t{run.epoch.number} << 32U | run.epoch.owner.value, run.last.value});
+  b.writes(std::move(writes));
+  if (self.replica() != nullptr && log.committed() < log.last())
+    b.count({"not applied", "sin aplicar"}, log.last().value - log.committed().value);
 }
 
 void PrimaryReplica::observe(Observed<PrimaryReplica>& o) {
@@ -152,7 +162,7 @@ void PrimaryReplica::observe(Observed<PrimaryReplica>& o) {
          {"semi-sync: it has fallen back to async and does not wait for its replicas",
           "semi-sync: ha pasado a async y no espera a sus réplicas"})
       .spanish("sin réplicas");
-  o.number(
+  o.digest(
       "store", [](const PrimaryReplica& p) { return p.durable.log.registers().digest() >> 1; },
       {"a digest of the data that can be read here; equal data gives equal digests",
        "un resumen (hash) de los datos que se pueden leer aquí; si los datos coinciden, el resumen también"});

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/register.hpp"
 
@@ -35,6 +36,7 @@ struct Entry {
 /// The legs W, A, R and S of Bailis et al. `request` is the coordinator's number of the operation.
 struct Store {
   static constexpr std::string_view name = "store";
+  static constexpr MessageLook look{{"writes", "escrituras"}};
   static constexpr std::string_view spanish = "una escritura en réplica|escrituras en réplicas";
   std::uint64_t request = 0;
   std::int64_t key = 0;
@@ -55,6 +57,7 @@ struct Stored {
 };
 struct Fetch {
   static constexpr std::string_view name = "fetch";
+  static constexpr MessageLook look{{"reads", "lecturas"}};
   static constexpr std::string_view spanish = "una lectura de réplica|lecturas de réplicas";
   std::uint64_t request = 0;
   std::int64_t key = 0;

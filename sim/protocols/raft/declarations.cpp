@@ -271,15 +271,36 @@ void Raft::observe(Observed<Raft>& o) {
 }
 
 void Raft::badge(const Raft& self, Badge& b) {
-  const Persistent& state = self.server().persistent();
+  const auto& server = self.server();
+  const Persistent& state = server.persistent();
+  const std::size_t voters = state.log.configuration().voters.size();
+  const auto number = [](auto value) { return Value::count(static_cast<std::int64_t>(value)); };
+  const auto show_votes = [&](Text label, std::size_t votes) {
+    b.bar(label, votes, voters);
+    if (2 * votes > voters) return;
+    b.caption(CaptionRank::waiting,
+              {"[{0} {0:has|have} no leader:] {1} {1:vote|votes} of {2} {1:is|are} no majority.",
+               "[{0} no {0:tiene|tienen} líder:] {1} {1:voto|votos} de {2} no {1:es|son} mayoría."},
+              {number(votes), number(voters)});
+  };
+  // By Role.
+  constexpr Text kRolesSaid[] = {{"follower", "seguidor"},
+                                 {"pre-candidate", "precandidato"},
+                                 {"candidate", "candidato"},
+                                 {"leader", "líder"}};
+  const bool votes_itself = contains(state.log.configuration().voters, b.self());
+  if (votes_itself) b.state(kRolesSaid[server.role().index()]);
   b.value({"term", "mandato"}, state.term);
   b.count({"log", "registro"}, state.log.last().index);
-  const std::size_t majority = state.log.configuration().voters.size() / 2 + 1;
-  if (const auto* candidate = std::get_if<Candidate>(&self.server().role()))
-    b.bar({"votes", "votos"}, candidate->granted.size(), majority);
-  else if (const auto* asking = std::get_if<PreCandidate>(&self.server().role()))
-    b.bar({"pre-votes", "votos previos"}, asking->granted.size(), majority);
-  else b.bar({"uncommitted", "sin confirmar"}, state.log.last().index - state.commit);
+  if (const auto* candidate = std::get_if<Candidate>(&server.role()))
+    show_votes({"votes", "votos"}, candidate->granted.size());
+  else if (const auto* asking = std::get_if<PreCandidate>(&server.role()))
+    show_votes({"pre-votes", "votos previos"}, asking->granted.size());
+  if (votes_itself && !server.is_leader())
+    b.timer({{"the election timeout", "el plazo de elección"},
+             server.election_began(),
+             server.next_wake(),
+             BadgeTimer::Kind::ring});
 }
 
 void Raft::views(Views<Raft>& v) {
@@ -294,7 +315,7 @@ void Raft::views(Views<Raft>& v) {
         for (Index index = first; index <= log.last().index; ++index) {
           const Entry& entry = log.at(index);
           const std::string content = entry.has_command()
-                                          ? fmt::format("{} = {}", entry.command.key, entry.command.value)
+                                          ? fmt::format("k{}={}", entry.command.key, entry.command.value)
                                       : entry.configuration ? "members"
                                                             : "";
           rows.add(index, entry.term, std::string_view(content));

@@ -1,6 +1,7 @@
 #pragma once
 // The messages between Raft servers: those of figure 2 of the paper, and those that etcd adds.
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/protocols/raft/log.hpp"
 
@@ -15,6 +16,7 @@ inline constexpr Text kTermHelp{"the term", "el mandato"};
 /// A pre-vote asks for the next term, and changes nothing at the voter.
 struct RequestVote {
   static constexpr std::string_view name = "request-vote";
+  static constexpr MessageLook look{{"vote requests", "pide el voto"}};
   static constexpr std::string_view spanish = "una petición de voto|peticiones de voto";
   Term term = 0;
   Position last{};
@@ -30,6 +32,7 @@ struct RequestVote {
 /// A granted pre-vote has the term of the request. Every other answer has the voter's term.
 struct Vote {
   static constexpr std::string_view name = "vote";
+  static constexpr MessageLook look{{"vote", "voto"}};
   static constexpr std::string_view spanish =
       "una respuesta a la petición de voto|respuestas a peticiones de voto";
   static constexpr std::string_view answers = "request-vote";
@@ -45,6 +48,7 @@ struct Vote {
 /// AppendEntries of the paper.
 struct Append {
   static constexpr std::string_view name = "append";
+  static constexpr MessageLook look{{"entries", "entradas"}};
   static constexpr std::string_view spanish = "un envío de entradas|envíos de entradas";
   Term term = 0;
   Position previous{};
@@ -76,6 +80,7 @@ struct Appended {
 
 struct Heartbeat {
   static constexpr std::string_view name = "heartbeat";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un latido|latidos";
   Term term = 0;
   Index commit = 0;
@@ -115,6 +120,7 @@ struct TimeoutNow {
 
 struct ReadRequest {
   static constexpr std::string_view name = "read-request";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish =
       "una consulta del índice de lectura|consultas del índice de lectura";
   OperationId read;
@@ -152,6 +158,7 @@ struct TransferRequest {
 /// Keeps an idle connection open.
 struct KeepAlive {
   static constexpr std::string_view name = "keep-alive";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una señal de vida|señales de vida";
 };
 

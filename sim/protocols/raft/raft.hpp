@@ -23,7 +23,7 @@ struct Synced {
 
 struct Raft final : consensus::Service {
   static constexpr std::string_view name = "raft";
-  static constexpr Appearance appearance{NodeRole::member, "state"};
+  static constexpr Appearance appearance{NodeRole::member, "state", {"leader", "líder"}};
   static constexpr std::string_view synonyms =
       "etcd, consensus, leader election, Consul, KRaft, consenso, elección de líder";
   static constexpr Text about{"a replicated log with a leader that a majority elects, as in etcd",

@@ -69,7 +69,10 @@ void Server::follow(Host& host, NodeId leader) {
   role_ = Follower{leader};
 }
 
-void Server::restart_election_timer(Host& host) { election_due_ = host.now() + host.draw_election_timeout(); }
+void Server::restart_election_timer(Host& host) {
+  election_began_ = host.now();
+  election_due_ = host.now() + host.draw_election_timeout();
+}
 
 LocalTime Server::next_wake() const {
   const auto* const leader = std::get_if<Leader>(&role_);

@@ -139,6 +139,8 @@ class Server {
   LocalTime heard_leader() const { return heard_leader_; }
   /// The host calls wake() at this time. Any call can change it.
   LocalTime next_wake() const;
+  /// When the election timeout last restarted.
+  LocalTime election_began() const { return election_began_; }
 
   void set_rules(const Rules& rules) { rules_ = rules; }
   void wake(Host& host);
@@ -225,7 +227,7 @@ class Server {
   Rules rules_;
   Persistent state_;
   Role role_;
-  LocalTime election_due_{}, heard_leader_{}, trusts_leader_until_{};
+  LocalTime election_began_{}, election_due_{}, heard_leader_{}, trusts_leader_until_{};
 };
 
 }  // namespace netsplit::raft

@@ -137,7 +137,7 @@ void RaftStore::on_indication(Ctx& ctx, const consensus::Overwritten& lost) {
 void RaftStore::observe(Observed<RaftStore>& o) {
   o.number("waiting", [](const RaftStore& s) { return s.waiting_.size(); },
            {"requests that wait for a majority", "peticiones que esperan a una mayoría"});
-  o.number("store", [](const RaftStore& s) { return s.digest_ >> 1U; },
+  o.digest("store", [](const RaftStore& s) { return s.digest_ >> 1U; },
            {"a digest of its registers; equal registers give equal digests",
             "un resumen (hash) de sus registros; si los registros coinciden, el resumen también"});
 }

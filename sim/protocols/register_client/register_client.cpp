@@ -227,6 +227,13 @@ void RegisterClient::count_outage(Ctx& ctx, WallTime began, bool is_ok) {
   is_out_ = !is_ok;
 }
 
+void RegisterClient::badge(const RegisterClient& self, Badge& b) {
+  // One request is nearly always in transit.
+  if (self.pending_.size() > 1) b.count({"pending", "pendientes"}, self.pending_.size());
+  else b.count({"done", "hechas"}, self.done_);
+  b.harm({"failed", "fallidas"}, self.failed_ + self.unknown_);
+}
+
 void RegisterClient::observe(Observed<RegisterClient>& o) {
   o.number("pending", [](const RegisterClient& c) { return c.pending_.size(); },
            {"operations that wait for an answer", "operaciones que esperan respuesta"});

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/shared.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/partitioner/zipf.hpp"
 #include "sim/protocols/services/pending_requests.hpp"
@@ -107,6 +108,7 @@ struct RegisterClient {
   void on_message(Context<RegisterClient>& ctx, NodeId from, const NotPrimary& reply);
   void on_message(Context<RegisterClient>& ctx, NodeId from, const RegisterUnavailable& reply);
 
+  static void badge(const RegisterClient& self, Badge& b);
   static void observe(Observed<RegisterClient>& o);
 
  private:

@@ -10,6 +10,7 @@
 #include <variant>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/replicated_data/envelope.hpp"
 
@@ -84,6 +85,7 @@ struct DeltaNack {
 /// "This is what I have", as digests: of all keys, or of one part of them.
 struct Status {
   static constexpr std::string_view name = "status";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un resumen de datos|resúmenes de datos";
   std::vector<std::pair<Label, std::uint64_t>> digests;
   std::uint32_t part = 0, parts = 1;

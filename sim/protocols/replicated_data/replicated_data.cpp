@@ -168,7 +168,7 @@ void ReplicatedData::badge(const ReplicatedData& self, Badge& b) {
 void ReplicatedData::observe(Observed<ReplicatedData>& o) {
   o.number("keys", [](const ReplicatedData& d) { return static_cast<std::int64_t>(d.durable.values.size()); },
            {"keys that it knows, including deleted ones", "claves que conoce, incluidas las borradas"});
-  o.number("digest", [](const ReplicatedData& d) { return static_cast<std::int64_t>(d.digest_ >> 1); },
+  o.digest("digest", [](const ReplicatedData& d) { return static_cast<std::int64_t>(d.digest_ >> 1); },
            {"a digest of its values; equal values give equal digests",
             "un resumen (hash) de sus valores; si los valores coinciden, el resumen también"});
   o.number("elements", [](const ReplicatedData& d) { return d.tally_.elements; },
@@ -180,7 +180,7 @@ void ReplicatedData::observe(Observed<ReplicatedData>& o) {
   o.number("coordinates",
            [](const ReplicatedData& d) { return static_cast<std::int64_t>(d.operations_.size()); },
            {"operations that wait for replicas", "operaciones que esperan a réplicas"});
-  o.number("replica-digest",
+  o.digest("replica-digest",
            [](const ReplicatedData& d) {
              const bool has_replica = !d.replicators_.empty() && d.replicators_.front().is_on(d.self_.node);
              return has_replica ? static_cast<std::int64_t>(d.digest_ >> 1) : -1;

@@ -326,7 +326,7 @@ void Register::observe(Observed<Register>& o) {
   o.number("waiting", [](const Register& r) { return r.waiting_.size(); },
            {"client operations that wait for other members",
             "operaciones de clientes que esperan a otros miembros"});
-  o.number(
+  o.digest(
       "store", [](const Register& r) { return r.log_.registers().digest() >> 1; },
       {"a digest of its committed registers; equal registers give equal digests",
        "un resumen (hash) de sus registros confirmados; si los registros coinciden, el resumen también"});

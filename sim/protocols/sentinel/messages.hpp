@@ -1,6 +1,7 @@
 #pragma once
 // The messages between sentinels, and their marks. The marks have the names of Sentinel's events.
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/server_admin.hpp"
 
@@ -8,6 +9,7 @@ namespace netsplit::sentinel {
 
 struct Hello {
   static constexpr std::string_view name = "hello";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un saludo|saludos";
   NodeId primary;
   std::uint32_t config_epoch = 0, current_epoch = 0;

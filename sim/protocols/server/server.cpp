@@ -103,6 +103,7 @@ void Server::on_message(Ctx& ctx, NodeId from, const serving::Request& request) 
   if (admit(ctx, job)) return;
   if (!is_closing_) {
     ++refused_;
+    refused_at_ = ctx.now();
     refuse_begins(ctx);
   }
   answer(ctx, job, serving::Result::refused);
@@ -294,9 +295,13 @@ void Server::count_line(LocalTime now) {
 }
 
 void Server::badge(const Server& self, Badge& b) {
-  b.bar({"waiting", "en cola"}, self.waiting_.size(), self.places_);
-  b.count({"in service", "en servicio"}, self.busy_);
-  b.harm({"refused", "rechazadas"}, self.refused_);
+  b.queue({.length = self.waiting_.size(),
+           .places = self.places_,
+           .in_service = self.busy_,
+           .workers = b.config<Config>().workers,
+           .served = self.served_,
+           .refused = self.refused_,
+           .refused_at = self.refused_at_});
 }
 
 void Server::observe(Observed<Server>& o) {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <string_view>
 #include <variant>
 #include <vector>
@@ -207,6 +208,7 @@ struct Server {
   std::uint64_t refused_before_ = 0;
   std::uint64_t served_ = 0;
   std::uint64_t refused_ = 0;
+  std::optional<LocalTime> refused_at_;
   std::uint64_t failed_ = 0;
   Duration line_time_{0};
   LocalTime line_changed_{};

@@ -1,5 +1,6 @@
 #include "sim/protocols/service/service.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/base/law.hpp"
@@ -109,6 +110,7 @@ bool Service::has_room(Ctx& ctx) {
   if (turn == resilience::Lately::Turn::ends) ctx.mark(Relieved{refused_ - refused_before_});
   if (!is_full) return true;
   ++refused_;
+  refused_at_ = ctx.now();
   ctx.refuse(kWorker);
   return false;
 }
@@ -254,11 +256,23 @@ void Service::badge(const Service& self, Badge& b) {
     if (self.granted_ != 0) b.value({"lease no.", "concesión n.º"}, self.granted_);
     else
       b.value({"lease", "concesión"}, self.lease_queue_.empty() ? Text{"no", "no"} : Text{"waits", "espera"});
+    b.count({"served", "atendidas"}, self.served_);
   } else {
     b.percent({"load", "carga"}, self.load_.percent());
-    b.count({"waiting", "en espera"}, self.waiting());
+    // A short queue shows its places. Otherwise the waits for the processor and the pool matter more.
+    constexpr std::uint64_t kMostPlaces = 50;
+    const std::uint64_t places = b.config<Config>().queue <= kMostPlaces ? b.config<Config>().queue : 0;
+    const std::size_t length =
+        places > 0 ? self.admission_.size() : std::min(self.jobs_.size(), self.waiting());
+    b.queue({.label = {"waiting", "en espera"},
+             .length = length,
+             .places = places,
+             .in_service = self.jobs_.size() - length,
+             .workers = b.config<Config>().workers,
+             .served = self.served_,
+             .refused = self.refused_,
+             .refused_at = self.refused_at_});
   }
-  b.count({"served", "atendidas"}, self.served_);
 }
 
 void Service::views(Views<Service>& v) {

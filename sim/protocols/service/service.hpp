@@ -320,6 +320,7 @@ struct Service {
   Duration renew_every_{0};
 
   std::uint64_t served_ = 0, declined_ = 0, refused_ = 0, failed_ = 0, retried_ = 0;
+  std::optional<LocalTime> refused_at_;
   TimeSpent time_spent_;
   /// The value of `refused_` when the last overload began.
   std::uint64_t refused_before_ = 0;

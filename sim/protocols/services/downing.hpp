@@ -4,9 +4,13 @@
 
 #include <string_view>
 
+#include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 
 namespace netsplit {
+
+/// The name of the wait after a removal in a scene.
+inline constexpr Text kRemovalMarginLabel{"the removal margin", "el margen de eliminación"};
 
 struct Downing {
   static constexpr std::string_view name = "downing";

@@ -8,6 +8,7 @@
 
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -16,6 +17,7 @@ namespace netsplit::failover {
 /// How far are you?
 struct Ask {
   static constexpr std::string_view name = "ask";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una pregunta por el estado|preguntas por el estado";
   /// Whoever leads does so on a lease: after it, somebody else may have been promoted.
   bool fences = false;

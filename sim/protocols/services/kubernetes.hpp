@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "sim/base/node_set.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/protocols/services/pods.hpp"
 
 namespace netsplit::k8s {
@@ -27,6 +28,7 @@ struct PodSpec {
 /// The pod that a node should run. Another pod on that node ends first.
 struct Assignment {
   static constexpr std::string_view name = "assignment";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una asignación de pod|asignaciones de pods";
   /// Grows with each change for this node.
   std::uint32_t generation = 0;
@@ -40,6 +42,7 @@ struct Kubelet {
 /// A kubelet sends it after each change, and every 10 s.
 struct NodeStatus {
   static constexpr std::string_view name = "node-status";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un informe de estado del nodo|informes de estado de nodos";
   LocalTime sent{};
   /// The last assignment that it has seen, and the id of the pod that it has.
@@ -58,6 +61,7 @@ struct NodeStatus {
 /// Asks for the pods that run and are not terminating.
 struct ListPods {
   static constexpr std::string_view name = "list-pods";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish =
       "una consulta de la lista de pods|consultas de la lista de pods";
   bool is_ready_only = false;
@@ -85,6 +89,7 @@ struct PodLists {
 /// The nodes of a deployment, and those whose pods get requests.
 struct Endpoints {
   static constexpr std::string_view name = "endpoints";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una lista de destinos|listas de destinos";
   NodeSet all, ready;
   std::size_t wire_bytes() const { return 8 + 4 * ready.size(); }

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 
 namespace netsplit::leased_keys {
@@ -28,6 +29,7 @@ enum class Verb : std::uint8_t {
 
 struct Request {
   static constexpr std::string_view name = "key-request";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una petición al almacén|peticiones al almacén";
   Verb verb = Verb::renew;
   /// Below kKeys.

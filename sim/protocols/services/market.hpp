@@ -6,6 +6,7 @@
 
 #include "sim/base/ids.hpp"
 #include "sim/base/units.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -14,6 +15,7 @@ namespace netsplit::market {
 /// I want that item. The buyer and the buyer's count of orders name an order.
 struct Order {
   static constexpr std::string_view name = "buy";
+  static constexpr MessageLook look{{"orders", "pedidos"}};
   static constexpr std::string_view spanish = "una compra|compras";
   std::uint64_t order = 0;
   /// Which one, as a place in the catalogue; the shop counts round the end of it.

@@ -7,6 +7,7 @@
 
 #include "sim/base/ids.hpp"
 #include "sim/base/units.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -34,6 +35,7 @@ struct LookUp {
 /// is sent again is the same one.
 struct Order {
   static constexpr std::string_view name = "order";
+  static constexpr MessageLook look{{"orders", "pedidos"}};
   static constexpr std::string_view spanish = "un pedido|pedidos";
   std::uint64_t order = 0;
   Money amount;
@@ -56,6 +58,7 @@ struct Port {
 /// Some items of the catalogue.
 struct Items {
   static constexpr std::string_view name = "items";
+  static constexpr MessageLook look{{"items", "artículos"}};
   static constexpr std::string_view spanish = "una lista de artículos|listas de artículos";
   static constexpr std::string_view answers = "look-up";
   std::uint64_t order = 0;
@@ -74,6 +77,7 @@ struct Items {
 /// The order is charged.
 struct Receipt {
   static constexpr std::string_view name = "receipt";
+  static constexpr MessageLook look{{"receipts", "recibos"}};
   static constexpr std::string_view spanish = "un recibo|recibos";
   static constexpr std::string_view answers = "order";
   std::uint64_t order = 0;

@@ -7,6 +7,7 @@
 
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -43,6 +44,7 @@ struct Delete {
 /// How much processor time has your container used?
 struct AskUse {
   static constexpr std::string_view name = "ask-use";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una pregunta por el uso|preguntas por el uso";
 };
 
@@ -54,6 +56,7 @@ struct Port {
 /// The state of the sender's pod: when it changes, and again from time to time.
 struct PodIs {
   static constexpr std::string_view name = "pod-is";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un aviso de estado de un pod|avisos de estado de pods";
   State state = State::off;
   static void fields(Fields<PodIs>& f) {

@@ -8,6 +8,7 @@
 
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -27,6 +28,7 @@ inline constexpr std::int64_t kUnwritten = 0;
 /// Write `value` under `key`. Sent again, it is the same operation: a store does it at most once.
 struct Put {
   static constexpr std::string_view name = "put";
+  static constexpr MessageLook look{{"writes", "escrituras"}};
   static constexpr std::string_view spanish = "una escritura|escrituras";
   OperationId operation;
   /// The client's oldest operation that still waits: a store may forget its older ones.
@@ -46,6 +48,7 @@ struct Put {
 /// Read the value under `key`.
 struct Get {
   static constexpr std::string_view name = "get";
+  static constexpr MessageLook look{{"reads", "lecturas"}};
   static constexpr std::string_view spanish = "una lectura|lecturas";
   OperationId operation;
   std::int64_t key = 0;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/base/sorted_set.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 
 namespace netsplit::admin {
@@ -21,6 +22,7 @@ struct Notice {
 
 struct Inspect {
   static constexpr std::string_view name = "inspect";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una consulta del estado|consultas del estado";
   Notice notice{};
 };
@@ -48,6 +50,7 @@ struct Launch {
 /// From now on only the sender starts the server, and always as a replica without a primary.
 struct Supervise {
   static constexpr std::string_view name = "supervise";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un aviso del agente|avisos del agente";
   bool rewinds = false;
   /// The server stops unless the next such message comes within this time. 0: no watchdog.

@@ -10,6 +10,7 @@
 #include "sim/base/ids.hpp"
 #include "sim/base/label.hpp"
 #include "sim/base/time.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -33,6 +34,7 @@ inline std::uint32_t operation_code(const Label& name) {
 /// Do this, and answer under the same number.
 struct Request {
   static constexpr std::string_view name = "request";
+  static constexpr MessageLook look{{"requests", "peticiones"}};
   static constexpr std::string_view spanish = "una petición|peticiones";
   /// The sender's own.
   std::uint64_t number = 0;
@@ -52,6 +54,7 @@ struct Request {
 /// Are you well? A shallow check asks the process alone, a deep one wants a request's whole way.
 struct Check {
   static constexpr std::string_view name = "check";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una comprobación|comprobaciones";
   std::uint64_t number = 0;
   bool deep = false;
@@ -63,6 +66,7 @@ struct Check {
 /// How many requests are you on?
 struct AskLoad {
   static constexpr std::string_view name = "ask-load";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una pregunta por la carga|preguntas por la carga";
 };
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/base/label.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -54,6 +55,7 @@ struct Session {
 
 struct Query {
   static constexpr std::string_view name = "query";
+  static constexpr MessageLook look{{"queries", "consultas"}};
   static constexpr std::string_view spanish = "una consulta|consultas";
   Session session;
   /// The number of earlier statements in the transaction.
@@ -139,6 +141,7 @@ inline constexpr std::string_view kLanePrefix = "sql";
 /// Opens a session on a connection. On an open one it is a test of life, as JDBC's isValid().
 struct Login {
   static constexpr std::string_view name = "login";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un inicio de sesión|inicios de sesión";
   Session session;
 };
@@ -161,6 +164,7 @@ struct LoginResult {
 /// A probe of TCP. It ends the connection if the client's host no longer has it.
 struct Keepalive {
   static constexpr std::string_view name = "keepalive";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una sonda de conexión|sondas de conexión";
 };
 struct LoginReplies {

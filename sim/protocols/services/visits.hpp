@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "sim/base/ids.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/node/list.hpp"
 
@@ -27,6 +28,7 @@ struct Cookies {
 
 struct Visit {
   static constexpr std::string_view name = "visit";
+  static constexpr MessageLook look{{"visits", "visitas"}};
   static constexpr std::string_view spanish = "una visita|visitas";
   /// The sender's own.
   std::uint64_t number = 0;

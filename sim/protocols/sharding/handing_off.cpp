@@ -140,6 +140,7 @@ void Sharding::begin_margin(Ctx& ctx, const UniqueAddress& region) {
   if (wait == Duration{0} || !contains(c.alive, region)) return region_gone(ctx, region, kNoEvent);
   insert(c.ending, region);
   ctx.wrote(kMargin, {.peer = region.node});
+  armed_margin_ = wait;
   ctx.arm(Timer::margin, wait, About{static_cast<std::uint64_t>(region.uid)});
 }
 

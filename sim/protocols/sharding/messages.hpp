@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/base/label.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/sharding/table.hpp"
 
@@ -118,6 +119,7 @@ struct CoordinatorStopped {
 /// A message on its way to an entity.
 struct ToEntity {
   static constexpr std::string_view name = "to-entity";
+  static constexpr MessageLook look{{"messages", "mensajes"}};
   static constexpr std::string_view spanish = "un mensaje a una entidad|mensajes a entidades";
   Label entity;
   /// On which node it was told.

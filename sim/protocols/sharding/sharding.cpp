@@ -233,17 +233,15 @@ void Sharding::on_timer(Ctx& ctx, Timer timer, About subject) {
 
 void Sharding::badge(const Sharding& self, Badge& b) {
   b.stock({"entities", "entidades"}, self.living_);
-  const bool has_names = self.living_ > 0 && self.living_ <= Badge::kMostEntries;
-  if (has_names) {
-    std::set<std::string> names;
-    for (const auto& [shard, own] : self.shards_)
-      for (const auto& [label, entity] : own.entities)
-        if (entity.state == Entity::State::lives || entity.state == Entity::State::stops)
-          names.insert(label.text());
-    b.value({"here", "aquí"}, Value::text(fmt::format("{}", fmt::join(names, ", "))));
-  }
-  if (!has_names || self.kept_letters_ == 0) b.value({"shards", "fragmentos"}, self.shards_.size());
-  if (!has_names || self.kept_letters_ > 0) b.count({"buffered", "en espera"}, self.kept_letters_);
+  b.value({"shards", "fragmentos"}, self.shards_.size());
+  std::vector<BadgeResident> residents;
+  for (const auto& [shard, own] : self.shards_)
+    for (const auto& [label, entity] : own.entities)
+      if (entity.state == Entity::State::lives || entity.state == Entity::State::stops)
+        residents.push_back({.key = label.text(), .shard = shard});
+  b.residents({"entity|entities", "la entidad|las entidades"}, std::move(residents));
+  b.queue({.label = {"buffered", "en espera"}, .length = self.kept_letters_});
+  b.timer(kRemovalMarginLabel, Timer::margin, self.armed_margin_, BadgeTimer::Kind::awaited);
 }
 
 void Sharding::observe(Observed<Sharding>& o) {

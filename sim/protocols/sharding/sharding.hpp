@@ -370,6 +370,8 @@ struct Sharding : Entities {
   Homes homes_;
   std::map<Shard, std::vector<Letter>> kept_;
   std::size_t kept_letters_ = 0;
+  /// The length of the last removal margin, for the badge.
+  Duration armed_margin_{0};
   std::uint64_t last_letter_ = 0;
   bool told_of_full_buffer_ = false, told_of_other_count_ = false, told_of_contradiction_ = false;
   bool shuts_down_ = false, is_stopped_ = false, holds_exit_ = false, holds_coordinator_ = false;

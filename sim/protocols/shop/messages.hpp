@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/shop/ledger.hpp"
 
@@ -61,6 +62,7 @@ struct Recorded {
 /// Tells all, again and again, how much the sender knows: who lacks something gets it.
 struct Compare {
   static constexpr std::string_view name = "compare";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una comparación|comparaciones";
   Known known;
   /// It has been away, and wants an answer even if it lacks nothing.

@@ -92,7 +92,7 @@ void Shop::badge(const Shop& self, Badge& b) {
 }
 
 void Shop::observe(Observed<Shop>& o) {
-  o.number("ledger", [](const Shop& s) { return s.durable.ledger.digest() >> 1; },
+  o.digest("ledger", [](const Shop& s) { return s.durable.ledger.digest() >> 1; },
            {"a digest of its known sales: nodes with the same sales have the same digest",
             "un resumen de las ventas que conoce: los nodos con las mismas ventas tienen el mismo resumen"});
   o.number("entries", [](const Shop& s) { return s.durable.ledger.confirmed(); },

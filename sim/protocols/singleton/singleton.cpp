@@ -69,6 +69,11 @@ void Singleton::views(Views<Singleton>& v) {
       });
 }
 
+void Singleton::badge(const Singleton& self, Badge& b) {
+  if (self.state_ == State::becoming_oldest)
+    b.timer(kRemovalMarginLabel, Timer::margin, self.armed_margin_, BadgeTimer::Kind::awaited);
+}
+
 Duration Singleton::margin(Ctx& ctx) const {
   if (ctx.config().removal_margin > Duration{0}) return ctx.config().removal_margin;
   const auto downing = ctx.use<const Downing>();
@@ -161,7 +166,8 @@ void Singleton::on_indication(Ctx& ctx, const MemberEvent& event) {
   if (event.change == MemberChange::removed && !is_self) {
     if (state_ == State::younger || state_ == State::becoming_oldest) {
       leaving_.push_back(member);
-      ctx.arm(Timer::margin, margin(ctx), About{static_cast<std::uint64_t>(event.uid)});
+      armed_margin_ = margin(ctx);
+      ctx.arm(Timer::margin, armed_margin_, About{static_cast<std::uint64_t>(event.uid)});
     } else {
       removed_.push_back(member);
       if (state_ == State::was_oldest && !exits_ && new_oldest_.is(member)) hand_over(ctx, kNobody);

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/downing.hpp"
 #include "sim/protocols/services/lease.hpp"
@@ -165,6 +166,7 @@ struct Singleton : Single, OrderlyStop {
   NodeSet role() const override { return role_.empty() ? role_above_ : role_; }
   void serve(const NodeSet& role) override { role_above_ = role; }
   static void views(Views<Singleton>& v);
+  static void badge(const Singleton& self, Badge& b);
 
  private:
   enum class State : std::uint8_t {
@@ -240,6 +242,8 @@ struct Singleton : Single, OrderlyStop {
   Elder new_oldest_;
   /// Those who are removed, and those whose margin is not over.
   Elders removed_, leaving_;
+  /// The length of the last removal margin, for the badge.
+  Duration armed_margin_{0};
   /// Heads of by_age_ that have not been acted on; one at a time, when the last one is dealt with.
   std::vector<Elder> changes_;
   NodeId hand_over_to_ = kNobody;

@@ -167,6 +167,19 @@ void SplitBrain::Config::fields(Fields<Config>& f) {
       .at_least(milliseconds{1});
 }
 
+void SplitBrain::badge(const SplitBrain& self, Badge& b) {
+  b.timer({"auto-down", "auto-down"}, Timer::auto_down, self.auto_down_after_, BadgeTimer::Kind::awaited);
+  const auto decides =
+      self.resolver_ && self.resolver_->is_responsible() ? self.resolver_->decides_at() : std::nullopt;
+  if (!decides) return;
+  BadgeTimer timer{{"stable-after", "stable-after"},
+                   *decides - b.config<Config>().stable_after,
+                   *decides,
+                   BadgeTimer::Kind::awaited};
+  if (self.removal_margin_ > Duration{0}) timer.after.push_back({kRemovalMarginLabel, self.removal_margin_});
+  b.timer(std::move(timer));
+}
+
 void SplitBrain::observe(Observed<SplitBrain>& o) {
   o.flag("responsible", [](const SplitBrain& s) { return s.resolver_ && s.resolver_->is_responsible(); },
          {"its decisions count: it is the leader and is up",

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <variant>
 
+#include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/membership/cluster_view.hpp"
 #include "sim/protocols/services/downing.hpp"
@@ -196,6 +197,7 @@ struct SplitBrain : Downing {
   void on_message(Ctx& ctx, NodeId from, const leasing::Answer& answer);
 
   Duration removal_margin() const override { return removal_margin_; }
+  static void badge(const SplitBrain& self, Badge& b);
   static void observe(Observed<SplitBrain>& o);
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static Reaction reaction(const Config& config);

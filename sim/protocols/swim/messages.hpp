@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 
 namespace netsplit::swim {
@@ -44,6 +45,7 @@ inline constexpr std::size_t kUpdateBytes = 13;
 /// asked.
 struct Ping {
   static constexpr std::string_view name = "ping";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un ping|pings";
   NodeId initiator;
   std::uint64_t sequence = 0;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/label.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/protocol.hpp"
 
 namespace netsplit::tsae {
@@ -21,6 +22,7 @@ class Written;
 /// Something that was written at one site, and that all others get.
 struct Entry {
   static constexpr std::string_view name = "entry";
+  static constexpr MessageLook look{{"entries", "entradas"}};
   static constexpr std::string_view spanish = "una entrada|entradas";
   NodeId origin = kNobody;
   std::int64_t stamp = 0;
@@ -40,6 +42,7 @@ struct Entry {
 /// "Shall we compare?", with all that one site has heard.
 struct Begin {
   static constexpr std::string_view name = "session";
+  static constexpr MessageLook look{{"summary", "resumen"}};
   static constexpr std::string_view spanish = "una propuesta de sesión|propuestas de sesión";
   Stamps summary, acknowledged;
   SessionId session = 0;
@@ -48,6 +51,7 @@ struct Begin {
 /// "Yes: this is what I have heard."
 struct Accept {
   static constexpr std::string_view name = "accept";
+  static constexpr MessageLook look{{"summary", "resumen"}};
   static constexpr std::string_view spanish = "una aceptación de sesión|aceptaciones de sesión";
   static constexpr std::string_view answers = "session";
   Stamps summary, acknowledged;
@@ -64,6 +68,7 @@ struct Refuse {
 /// "That was all that you lacked."
 struct Done {
   static constexpr std::string_view name = "done";
+  static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "un fin de sesión|fines de sesión";
   std::uint32_t entries = 0;
   SessionId session = 0;

@@ -67,7 +67,22 @@ std::vector<UserText> Tsae::advise(const Config& config, const Surroundings&) {
 void Tsae::badge(const Tsae& self, Badge& b) {
   const tsae::ReplicaLog& log = self.durable.log;
   b.digest(log.digest());
-  if (self.sites_.size() > Badge::kMostRows) {
+  if (self.session_.with != kNobody) {
+    b.state({"in a session", "en una sesión"});
+    const std::vector<tsae::Entry>& lacking = self.session_.to_send;
+    if (!lacking.empty() && !self.session_.is_sent)
+      b.caption(CaptionRank::activity,
+                {"{0} {0:is|are} in a session with {1}, which lacks {2} of its entries.",
+                 "{0} {0:está|están} en una sesión con {1}, al que le {2:falta|faltan} {2} de sus entradas."},
+                {Value::set({self.session_.with}), Value::count(std::ssize(lacking))});
+    b.caption(CaptionRank::activity,
+              {"{0} {0:is|are} in a session with {1}, to exchange the entries that the other lacks.",
+               "{0} {0:está|están} en una sesión con {1} para intercambiar las entradas que les faltan."},
+              {Value::set({self.session_.with})});
+  } else {
+    b.state({"site", "sitio"});
+  }
+  if (self.sites_.size() > Badge::kMostLogs) {
     // There is no room for a row for each site. The last entry of each says as much, and survives a purge.
     BadgeRow all{.name = Value::text("has")};
     for (const auto& of_site : log.logs())
@@ -92,7 +107,7 @@ void Tsae::observe(Observed<Tsae>& o) {
   o.number("entries", [](const Tsae& t) { return static_cast<std::int64_t>(t.durable.log.size()); },
            {"entries in its log, without those that it has purged",
             "entradas de su registro, sin las que ha purgado"});
-  o.number("digest", [](const Tsae& t) { return static_cast<std::int64_t>(t.durable.log.digest() >> 1); },
+  o.digest("digest", [](const Tsae& t) { return static_cast<std::int64_t>(t.durable.log.digest() >> 1); },
            {"a digest: sites with the same entries have the same number",
             "un resumen: los sitios con las mismas entradas tienen el mismo número"});
   o.flag("in-session", [](const Tsae& t) { return t.session_.with != kNobody; },

@@ -98,13 +98,11 @@ TEST_CASE("the line in the scene says which replicas are equal") {
   CHECK(scene_line_at("lessons/scale-out", 60s).empty());
 }
 
-TEST_CASE("a member that has stopped shows the entities that it held, and the scene counts those that live") {
+TEST_CASE("a member that has stopped shows no entities") {
   const auto badges = badges_at("sharding/4-failures", 80s);
-  REQUIRE(badges[0].bar() != nullptr);
-  CHECK(badges[0].bar()->kind == BadgeLine::Kind::lost_bar);
-  CHECK(badges[2].bar()->kind == BadgeLine::Kind::bar);
-  CHECK(scene_line_at("sharding/4-failures", 80s) == "entities: 18 of 40");
-  CHECK(scene_line_at("sharding/4-failures", 140s).empty());
+  CHECK(badges[0].lines.empty());
+  REQUIRE(badges[2].bar() != nullptr);
+  CHECK(badges[2].bar()->count == badges[2].residents.size());
 }
 
 TEST_CASE("registers show their epoch, detectors whom they suspect, and a bank its balances") {
@@ -112,11 +110,11 @@ TEST_CASE("registers show their epoch, detectors whom they suspect, and a bank i
   CHECK(sentence_of(halves[0]).starts_with("epoch: 1; log: "));
   CHECK(sentence_of(halves[2]).starts_with("epoch: 2; log: "));
   CHECK(sentence_of(badges_at("lessons/zones", 0s)[0]) == "suspects: nobody");
-  CHECK(sentence_of(badges_at("bank/aggregates", 30s)[0]).find(": balance ") != std::string::npos);
+  CHECK(sentence_of(badges_at("bank/aggregates", 30s)[0]).find("account ") != std::string::npos);
   CHECK(badges_at("gossip/rumor", 1s).empty());
 }
 
-TEST_CASE("a paused primary keeps its crown and its epoch") {
+TEST_CASE("a paused primary keeps its role and its epoch") {
   Player player(ToldFile::blueprint("netsplits/pause", ""));
   player.record();
   const gui::Moment moment = player.at(kStart + 39s);
@@ -126,10 +124,10 @@ TEST_CASE("a paused primary keeps its crown and its epoch") {
   CHECK(sentence_of(moment.state_badges[0]).starts_with("epoch: 1; "));
 }
 
-TEST_CASE("a crashed node keeps its last badge, also after the next stop") {
+TEST_CASE("a crashed node keeps its last residents for the tray, also after the next stop") {
   for (const Duration time : {31s, 40s})
-    CHECK(sentence_of(badges_at("bank/persisted-state", time)[1]) == "3: balance 60 USD");
-  CHECK(sentence_of(badges_at("sharding/5-persisted", 99s)[1]).starts_with("held: 1; here: ann"));
+    CHECK(badges_at("bank/persisted-state", time)[1].residents.at(0).value.en == "60 USD");
+  CHECK(badges_at("sharding/5-persisted", 99s)[1].residents.at(0).name == "ann");
 }
 
 TEST_CASE("badges show the versions, settings, addresses and prices that a scenario is about") {
@@ -215,9 +213,10 @@ TEST_CASE("the main values of a badge are its first value and its harms") {
   CHECK(main_lines(lines, 5) == std::vector{lines[0], lines[2], lines[3]});
 }
 
-TEST_CASE("a badge keeps three rows and the last three entries of each, and counts the others") {
+TEST_CASE("a badge keeps three rows and the last six entries of each, and counts the others") {
   Badge badge;
-  for (int row = 0; row < 5; ++row) badge.row({Value::text("row"), {{"1"}, {"2"}, {"3"}, {"4"}}});
+  for (int row = 0; row < 5; ++row)
+    badge.row({Value::text("row"), {{"1"}, {"2"}, {"3"}, {"4"}, {"5"}, {"6"}, {"7"}}});
   REQUIRE(badge.rows().size() == 3);
   CHECK(badge.rows_left_out() == 2);
   CHECK(badge.rows()[0].earlier == 1);

@@ -35,6 +35,15 @@ inline std::vector<std::string> overlaps_in(const scenes::Shapes& shapes, const 
   return found;
 }
 
+/// The texts that were shortened to fit their boxes.
+inline std::vector<std::string> clipped_in(const scenes::Shapes& shapes) {
+  std::vector<std::string> found;
+  for (const scenes::Shape& shape : shapes)
+    for (const std::string& words : {shape.text.en, shape.text.es})
+      if (words.ends_with("…") && words != "…") found.push_back(words);
+  return found;
+}
+
 /// A sentence for each flaw.
 inline std::vector<std::string> flaws_of(const scenes::Scene& scene, const Moment& moment) {
   const scenes::Stage& stage = scene.stage_at(moment);

@@ -6,71 +6,16 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 #include <random>
 #include <set>
 
-#include "gui/model/playback/player.hpp"
 #include "gui/model/scene/short_names.hpp"
-#include "sim/node/registry.hpp"
-#include "sim/run/setup/blueprint.hpp"
-#include "sim/scenario/json.hpp"
-#include "sim/scenario/reader.hpp"
-#include "tests/gui/model/scene/flaws.hpp"
+#include "tests/gui/model/scene/shown.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/paths.hpp"
-#include "tests/support/run_text.hpp"
 #include "tests/support/sweep.hpp"
 
 namespace scene_test {
 namespace {
-
-using namespace std::chrono_literals;
-using namespace netsplit::gui::scenes;
-using netsplit::Duration;
-using netsplit::kStart;
-using netsplit::gui::Player;
-using netsplit::gui::scenes::Scene;
-using netsplit::gui::tests::flaws_of;
-using Strings = std::vector<std::string>;
-
-/// The scene's part of a window of 1366x768, and of a phone.
-constexpr Room kWindow{{1010, 520}}, kPhone{{386, 394}};
-
-/// `source` is the text of a scenario, or its path.
-std::shared_ptr<const netsplit::Blueprint> blueprint_from(const std::string& source) {
-  if (source.front() == '{') return netsplit::test::simulation_from(source).shared_blueprint();
-  const std::string path =
-      source.front() == '/' ? source : netsplit::tests::source_dir() + "/scenarios/" + source + ".json";
-  std::ifstream file(path);
-  netsplit::Problems problems;
-  const auto json = read_json(std::string{std::istreambuf_iterator<char>(file), {}}, path, problems);
-  const auto scenario = read_scenario(json.value(), path, netsplit::make_registry(), {}, problems);
-  return make_blueprint(scenario.value(), scenario->seed, {}, problems);
-}
-
-struct Shown {
-  explicit Shown(const std::string& source, const Room& room = kWindow) : player(blueprint_from(source)) {
-    player.record();
-    scene = Scene::of(player.recording(), room);
-  }
-  const Arrangement& at(Duration time) {
-    return scene.value().stage_at(player.at(kStart + time)).arrangement;
-  }
-  Box box(const std::string& name, Duration time = 0s) {
-    const std::vector<Card>& cards = scene.value().cast().cards;
-    const auto card = std::ranges::find_if(cards, [&](const Card& one) { return one.name.en == name; });
-    return at(time).placed.cards.at(static_cast<std::size_t>(card - cards.begin()));
-  }
-  std::ptrdiff_t count(const std::string& text, Duration time) {
-    return std::ranges::count_if(scene.value().shapes(player.at(kStart + time)),
-                                 [&](const Shape& s) { return s.text.en == text; });
-  }
-
-  Player player;
-  std::optional<Scene> scene;
-};
 
 TEST_CASE("a node stands behind its callers, and a crash moves no card") {
   Shown shop("scaling/services");
@@ -132,9 +77,12 @@ TEST_CASE("a subject selects titles, badges and messages, and an unused lease is
   CHECK(split.count("singleton", 50s) == 1);
   CHECK(split.count("epoch", 50s) == 0);
   CHECK(split.count("lease1", 50s) == 0);
-  CHECK(split.scene->shows_message("gossip"));
-  CHECK_FALSE(split.scene->shows_message("join"));
-  CHECK_FALSE(Shown("crdt/shopping-list").scene->shows_message("heartbeat"));
+  CHECK(split.use_of("gossip") == MessageUse::routine);
+  CHECK(split.use_of("put") == MessageUse::on_line);
+  CHECK(split.use_of("replicate") == MessageUse::routine);
+  const Shown joining("arena/weakly-up");
+  CHECK(joining.use_of("gossip") == MessageUse::on_line);
+  CHECK(joining.use_of("heartbeat") == MessageUse::hidden);
   CHECK(netsplit::test::errors_in(
             R"("length": "1s", "subject": ["hartbeat"], "nodes": {"n": {"stack": ["heartbeat"]}})")
             .find("Did you mean \"heartbeat\"") != std::string::npos);
@@ -168,25 +116,25 @@ TEST_CASE("logs align, and a crashed server keeps its entries") {
   for (const auto& row : logs.rows) {
     if (!row) continue;
     terms.emplace_back();
-    for (const netsplit::gui::LogCell& cell : *row)
+    for (const netsplit::gui::LogCell& cell : row->cells)
       terms.back() += fmt::format("{}{}", cell.term.value_or(0), cell.is_committed ? "!" : "");
   }
   CHECK(terms == Strings{"1!13", "1!13", "1!1", "1", "12"});
 }
 
-TEST_CASE("a long log folds into stretches without a gap") {
-  const netsplit::gui::LogTable logs = Shown("raft/majority").player.at(kStart + 80s).logs;
-  REQUIRE(logs.columns.size() > 1);
-  CHECK(logs.columns.size() <= 8);
-  CHECK(logs.columns.back().last > 8);
-  for (std::size_t i = 1; i < logs.columns.size(); ++i)
-    CHECK(logs.columns[i].first == logs.columns[i - 1].last + 1);
+TEST_CASE("a long log keeps its last six entries, and folds the others") {
+  Shown raft("raft/leader-dies");
+  const netsplit::gui::LogRow row = raft.player.at(kStart + 9s).logs.rows.at(0).value();
+  CHECK(row.cells.size() == 6);
+  CHECK(row.folded == 25);
+  CHECK(raft.count("#1–25", 9s) == 5);
 }
 
 TEST_CASE("a pod shows its version and its readiness") {
   Shown rollout("deploys/rolling-update");
   // Three pods, and their deployment.
-  CHECK(rollout.count("version", 39s) == 4);
+  CHECK(rollout.count("v1", 39s) == 3);
+  CHECK(rollout.count("no process", 39s) == 0);
   CHECK(rollout.count("ready", 39s) == 4);
 }
 

@@ -1,0 +1,262 @@
+// The sentences about roles, splits and failed nodes. They need no badge.
+
+#include <algorithm>
+#include <map>
+
+#include "gui/model/badges/badge_parts.hpp"
+#include "gui/model/recording/step_kind.hpp"
+#include "gui/model/scene/caption_choice.hpp"
+#include "gui/model/scene/card.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui::scenes {
+namespace {
+
+constexpr Text kTwoHolders{"[{0} act as {1} at the same time.]", "[{0} actúan como {1} a la vez.]"},
+    kNoHolder{"[There is no {0}.]", "[No hay {0}.]"},
+    kNoHolderAndTimer{"[There is no {0}], and {1} lasts {2} more.", "[No hay {0}], y {1} dura {2} más."},
+    kNoHolderAndDown{"{1} {1:is|are} down, and [there is no {0}.]",
+                     "{1} {1:está caído|están caídos}, y [no hay {0}.]"},
+    kHolder{"The {1} is {0}.", "{0} actúa como {1}."},
+    kHolderAndDown{"The {1} is {0}, and {2} {2:is|are} down.",
+                   "{0} actúa como {1}, y {2} {2:está caído|están caídos}."},
+    kHolderCutOff{"The {1} is {0}, but it cannot reach {2}.", "{0} actúa como {1}, pero no alcanza a {2}."};
+constexpr Text kSplit{"A split separates {0} from {1}.", "Una partición separa {0} de {1}."},
+    kSplitUnnoticed{"A split separates {0} from {1}, and no node has noticed it.",
+                    "Una partición separa {0} de {1}, y ningún nodo lo ha notado."},
+    kSplitAndTimer{"A split separates {0} from {1}, and {2} lasts {3} more.",
+                   "Una partición separa {0} de {1}, y {2} dura {3} más."},
+    kManySides{"The network is split into {0} sides.", "La red está partida en {0} lados."},
+    kTwoGroups{"[There are two separate groups:] one of {0}, and one of {1}.",
+               "[Hay dos grupos separados:] uno con {0}, y otro con {1}."},
+    kDown{"{0} {0:is|are} down.", "{0} {0:está caído|están caídos}."},
+    kDownAndTimer{"{0} {0:is|are} down, and {1} lasts {2} more.",
+                  "{0} {0:está caído|están caídos}, y {1} dura {2} más."},
+    kDownUnnoticed{"{0} {0:is|are} down, but {1} {1:has|have} not noticed.",
+                   "{0} {0:está caído|están caídos}, pero {1} no lo {1:ha|han} notado."},
+    kPaused{"{0} {0:is|are} paused.", "{0} {0:está|están} en pausa."},
+    kSuspected{"{0} {0:runs|run}, but {1} {1:suspects|suspect} {0:it|them}.",
+               "{0} {0:funciona|funcionan}, pero {1} {1:sospecha|sospechan} de {0:él|ellos}."},
+    kOnlyTimer{"Recovery waits: {0} lasts {1} more.", "La recuperación espera: {0} dura {1} más."},
+    kFlagCount{"On {0} of {1} nodes, this is true: {2}.", "En {0} de {1} nodos se cumple: {2}."},
+    kAllSee{"The {0} members see each other.", "Los {0} miembros se ven entre sí."},
+    kAllRun{"{0} {0:node is|nodes are} running.", "Hay {0} {0:nodo|nodos} en marcha."};
+constexpr Text kSlowNodes{"{0} {0:works|work} more slowly than usual.",
+                          "{0} {0:trabaja|trabajan} más despacio de lo normal."},
+    kIntruders{"[{0} {0:intrudes|intrude}] on a link.", "[{0} se {0:ha|han} colado] en un enlace."},
+    kConnected{"{0} of {1} {1:pair|pairs} of nodes {0:is|are} connected.",
+               "{0} de {1} {1:par|pares} de nodos {0:está conectado|están conectados}."},
+    kCalling{"{0} {0:calls|call} {1}.", "{0} {0:llama|llaman} a {1}."};
+/// By LinkLook::Kind.
+constexpr Text kFaultyLinks[] = {
+    {"The link from {0} to {1} is cut.", "El enlace de {0} hacia {1} está cortado."},
+    {"The link from {0} to {1} holds its messages.", "El enlace de {0} hacia {1} retiene sus mensajes."},
+    {"The link from {0} to {1} is degraded.", "El enlace de {0} hacia {1} está degradado."}};
+constexpr Text kFaultyAmong[] = {
+    {"{1:The link|Links} between {0} {1:is|are} cut.",
+     "Hay {1:un enlace cortado|enlaces cortados} entre {0}."},
+    {"{1:The link|Links} between {0} {1:holds its|hold their} messages.",
+     "Hay {1:un enlace que retiene|enlaces que retienen} los mensajes entre {0}."},
+    {"{1:The link|Links} between {0} {1:is|are} degraded.",
+     "Hay {1:un enlace degradado|enlaces degradados} entre {0}."}};
+
+NodeSet failed_nodes(const CaptionChoice& choice) {
+  return choice.nodes([&](NodeId node) { return choice.look(node).status == NodeStatus::down; });
+}
+
+NodeSet nodes_with_views(const CaptionChoice& choice) {
+  return choice.nodes(
+      [&](NodeId node) { return choice.card(node).has_view && !choice.look(node).together.empty(); });
+}
+
+void propose_for_role(const Cast::Duty& duty, const Division& division, CaptionChoice& choice) {
+  const NodeSet holders = choice.nodes([&](NodeId node) {
+    return std::ranges::any_of(choice.look(node).titles, [&](const NodeTitle& title) {
+      return duty.is(title, *choice.cast.blueprint);
+    });
+  });
+  const NodeSet down = failed_nodes(choice);
+  const CaptionGap word{choice.cast.shown(duty.word)};
+  const TimerLook* const timer = awaited_timer(choice.moment);
+  if (holders.size() > 1)
+    return choice.propose(CaptionRank::harm, kTwoHolders, {choice.names(holders), word});
+  if (holders.empty() && choice.moment.time < duty.since) return;
+  if (holders.empty() && timer != nullptr)
+    return choice.propose(CaptionRank::harm, kNoHolderAndTimer,
+                          {word, {choice.cast.shown(timer->label)}, {time_left_text(timer->left)}});
+  if (holders.empty())
+    return choice.propose(CaptionRank::waiting, down.empty() ? kNoHolder : kNoHolderAndDown,
+                          {word, choice.names(down)});
+  const NodeId holder = holders.front();
+  if (timer != nullptr || choice.look(holder).is_paused) return;
+  const NodeSet apart = choice.nodes([&](NodeId node) {
+    return !division.empty() && choice.card(node).role == choice.card(holder).role &&
+           choice.look(node).runs() && !choice.moment.gets_to(holder, node);
+  });
+  if (!apart.empty())
+    choice.propose(CaptionRank::waiting, kHolderCutOff, {choice.names(holders), word, choice.names(apart)});
+  choice.propose(down.empty() ? CaptionRank::calm : CaptionRank::activity,
+                 down.empty() ? kHolder : kHolderAndDown, {choice.names(holders), word, choice.names(down)});
+}
+
+void propose_for_split(const Division& division, CaptionChoice& choice) {
+  std::map<std::uint32_t, NodeSet> sides;
+  const auto take = [&](bool only_peers) {
+    sides.clear();
+    for (const NodeId node :
+         choice.nodes([&](NodeId one) { return !only_peers || choice.card(one).is_peer(); }))
+      if (const std::uint32_t side = division[choice.cast.card_of[node.index()]]; side != kNone)
+        sides[side].push_back(node);
+  };
+  take(true);
+  const bool divides_peers = sides.size() > 1;
+  if (!divides_peers) take(false);
+  std::erase_if(sides, [&](const auto& side) {
+    return std::ranges::none_of(side.second, [&](NodeId node) { return choice.look(node).runs(); });
+  });
+  if (sides.size() > 2)
+    choice.propose(CaptionRank::waiting, kManySides, {CaptionChoice::number(sides.size())});
+  if (sides.size() != 2) return;
+  const CaptionGap first = choice.names(sides.begin()->second), second = choice.names(sides.rbegin()->second);
+  if (const TimerLook* const timer = awaited_timer(choice.moment))
+    choice.propose(CaptionRank::waiting, kSplitAndTimer,
+                   {first, second, {choice.cast.shown(timer->label)}, {time_left_text(timer->left)}});
+  const NodeSet viewers = nodes_with_views(choice);
+  const bool is_unnoticed =
+      divides_peers && viewers.size() > 1 &&
+      std::ranges::all_of(viewers, [&](NodeId node) { return choice.look(node).together == viewers; });
+  choice.propose(CaptionRank::waiting, is_unnoticed ? kSplitUnnoticed : kSplit, {first, second});
+}
+
+void propose_for_views(CaptionChoice& choice) {
+  const NodeSet viewers = nodes_with_views(choice);
+  if (viewers.size() < 2) return;
+  const auto is_closed = [&](const NodeSet& group) {
+    return std::ranges::all_of(group, [&](NodeId node) {
+      return choice.look(node).failed.empty() && choice.look(node).together == group;
+    });
+  };
+  const NodeSet &first = choice.look(viewers.front()).together, rest = set_difference(viewers, first);
+  // Before the first fault, the groups have yet to meet.
+  const bool follows_fault = std::ranges::any_of(choice.cast.bands, [&](const Band& band) {
+    return band.kind == Band::Kind::fault && band.begin <= choice.moment.time &&
+           nature_of(band.fault, *choice.cast.blueprint) == StepNature::fault;
+  });
+  if (is_closed(first) && rest.empty())
+    return choice.propose(CaptionRank::calm, kAllSee, {CaptionChoice::number(viewers.size())});
+  if (follows_fault && is_closed(first) && is_closed(rest))
+    choice.propose(CaptionRank::harm, kTwoGroups, {choice.names(first), choice.names(rest)});
+  for (const NodeId viewer : viewers)
+    for (const NodeId suspect : choice.look(viewer).failed)
+      if (choice.look(suspect).runs())
+        return choice.propose(CaptionRank::waiting, kSuspected,
+                              {choice.names({suspect}), choice.names(choice.nodes([&](NodeId node) {
+                                 return contains(choice.look(node).failed, suspect);
+                               }))});
+}
+
+void propose_for_failures(CaptionChoice& choice) {
+  if (const NodeSet paused = choice.nodes([&](NodeId node) { return choice.look(node).is_paused; });
+      !paused.empty())
+    choice.propose(CaptionRank::waiting, kPaused, {choice.names(paused)});
+  const NodeSet down = failed_nodes(choice);
+  if (down.empty()) return;
+  if (const TimerLook* const timer = awaited_timer(choice.moment))
+    choice.propose(CaptionRank::waiting, kDownAndTimer,
+                   {choice.names(down), {choice.cast.shown(timer->label)}, {time_left_text(timer->left)}});
+  NodeSet unaware = nodes_with_views(choice);
+  std::erase_if(unaware,
+                [&](NodeId node) { return !std::ranges::includes(choice.look(node).together, down); });
+  if (!unaware.empty())
+    choice.propose(CaptionRank::waiting, kDownUnnoticed, {choice.names(down), choice.names(unaware)});
+  choice.propose(CaptionRank::activity, kDown, {choice.names(down)});
+}
+
+void propose_for_conditions(CaptionChoice& choice) {
+  if (std::ranges::count(choice.moment.acting, true) == 0 || choice.moment.nodes.size() > kMostBadgeNodes)
+    return;
+  std::map<Icon, NodeSet> affected;
+  for (const Card& card : choice.cast.cards)
+    if (const auto condition = condition_of(card.node(), choice.moment, choice.cast))
+      affected[condition->icon].push_back(card.node());
+  if (affected.contains(Icon::search))
+    choice.propose(CaptionRank::harm, kIntruders, {choice.names(affected[Icon::search])});
+  if (affected.contains(Icon::slow))
+    choice.propose(CaptionRank::waiting, kSlowNodes, {choice.names(affected[Icon::slow])});
+}
+
+void propose_for_connections(CaptionChoice& choice) {
+  const std::vector<ConnectionLook>& ends = choice.moment.connections;
+  const NodeSet peers =
+      choice.nodes([&](NodeId node) { return choice.card(node).is_peer() && choice.look(node).runs(); });
+  if (peers.size() < 2) return;
+  const auto open = std::ranges::count_if(ends, [&](const ConnectionLook& end) {
+    return end.is_open && end.node < end.peer &&
+           std::ranges::count(ends, ConnectionLook{end.peer, end.node}) > 0;
+  });
+  choice.propose(CaptionRank::calm, kConnected,
+                 {CaptionChoice::number(static_cast<std::uint64_t>(open)),
+                  CaptionChoice::number(peers.size() * (peers.size() - 1) / 2)});
+}
+
+void propose_for_clients(CaptionChoice& choice) {
+  NodeSet callers, callees;
+  for (const Call& call : choice.cast.calls) {
+    const Card& caller = choice.cast.cards[call.caller];
+    if (caller.role != NodeRole::client) continue;
+    const auto next =
+        std::ranges::upper_bound(call.forth, choice.moment.time - kRateWindow, {}, &Sending::sent);
+    if (next == call.forth.end() || next->sent > choice.moment.time) continue;
+    callers = set_union(callers, caller.nodes);
+    callees = set_union(callees, choice.cast.cards[call.callee].nodes);
+  }
+  if (!callers.empty())
+    choice.propose(CaptionRank::calm, kCalling, {choice.names(callers), choice.names(callees)});
+}
+
+void propose_for_links(CaptionChoice& choice) {
+  const std::vector<LinkLook>& links = choice.moment.links;
+  if (links.empty()) return;
+  const LinkLook& worst = *std::ranges::min_element(links, {}, &LinkLook::kind);
+  const auto kind = static_cast<std::size_t>(worst.kind);
+  if (std::ranges::count(links, worst.kind, &LinkLook::kind) == 1)
+    return choice.propose(CaptionRank::activity, kFaultyLinks[kind],
+                          {choice.names({worst.from}), choice.names({worst.to})});
+  std::vector<bool> is_end(choice.moment.nodes.size());
+  for (const LinkLook& link : links)
+    if (link.kind == worst.kind) is_end[link.from.index()] = is_end[link.to.index()] = true;
+  const NodeSet ends = choice.nodes([&](NodeId node) -> bool { return is_end[node.index()]; });
+  const bool is_whole = ends.size() > 1 && links.size() < Moment::kMostLinks;
+  choice.propose(
+      CaptionRank::activity, kFaultyAmong[kind],
+      {is_whole ? choice.names(ends) : CaptionGap{{"some nodes", "algunos nodos"}}, {{}, ends.size() == 2}});
+}
+
+}  // namespace
+
+void propose_for_roles(const Division& division, CaptionChoice& choice) {
+  for (const Cast::Duty& duty : choice.cast.duties) propose_for_role(duty, division, choice);
+}
+
+void propose_for_nodes(const Division& division, CaptionChoice& choice) {
+  if (!division.empty()) propose_for_split(division, choice);
+  propose_for_failures(choice);
+  propose_for_views(choice);
+  propose_for_conditions(choice);
+  if (const TimerLook* const timer = awaited_timer(choice.moment))
+    choice.propose(CaptionRank::waiting, kOnlyTimer,
+                   {{choice.cast.shown(timer->label)}, {time_left_text(timer->left)}});
+  propose_for_links(choice);
+  if (choice.moment.has_connections) propose_for_connections(choice);
+  if (choice.best().says.empty()) propose_for_clients(choice);
+  if (!choice.best().says.empty()) return;
+  const CaptionGap running =
+      CaptionChoice::number(choice.nodes([&](NodeId node) { return choice.look(node).runs(); }).size());
+  if (const NodeSet flagged = choice.nodes([&](NodeId node) { return choice.look(node).view != kNoView; });
+      !choice.moment.filled_by.empty() && !flagged.empty() && choice.cast.has_peers())
+    choice.propose(CaptionRank::calm, kFlagCount,
+                   {CaptionChoice::number(flagged.size()), running, {choice.moment.filled_by}});
+  choice.propose(CaptionRank::calm, kAllRun, {running});
+}
+
+}  // namespace netsplit::gui::scenes

@@ -1,0 +1,221 @@
+// The sentences that the parts of badges bring.
+
+#include <algorithm>
+#include <cctype>
+#include <set>
+
+#include "gui/model/badges/badge_parts.hpp"
+#include "gui/model/scene/caption_choice.hpp"
+#include "sim/base/say.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui::scenes {
+namespace {
+
+constexpr Text kLiveTwice{"[{0} {0:lives|live} on two nodes at once.]",
+                          "[{0} {0:está|están} en dos nodos a la vez.]"},
+    kLiveNowhere{"[{0} {0:lives|live} nowhere.]", "[{0} no {0:está|están} en ningún nodo.]"},
+    kNowhereAndTimer{"[{0} {0:lives|live} nowhere], and {1} lasts {2} more.",
+                     "[{0} no {0:está|están} en ningún nodo], y {1} dura {2} más."},
+    kNowhereAndQueue{"[{0} {0:lives|live} nowhere], and {1} {1:message waits|messages wait}.",
+                     "[{0} no {0:está|están} en ningún nodo], y {1} {1:mensaje espera|mensajes esperan}."},
+    kLiveOn{"{0} {0:lives|live} on {1}.", "{0} {0:está|están} en {1}."}, kLastTwo{"{0} and {1}", "{0} y {1}"};
+constexpr Text kUnreplicated{
+    "{0} still takes writes, but [its last {1:one has|{1} have} reached no replica.]",
+    "{0} aún acepta escrituras, pero [{1:la última no está|las {1} últimas no están} en ninguna réplica.]"},
+    kSourceLacks{"{0} is the primary, and [lacks {1} {1:write|writes} that {2} has.]",
+                 "{0} es el primario, y [le {1:falta|faltan} {1} {1:escritura|escrituras} que tiene {2}.]"};
+constexpr Text kRefuses{"[{0} {0:is|are} full and {0:refuses|refuse} requests.]",
+                        "[{0} {0:está lleno y rechaza|están llenos y rechazan} peticiones.]"},
+    kRefusesBesideIdle{
+        "[{0} {0:is|are} full and {0:refuses|refuse} requests], while {1} {1:has|have} nothing to do.",
+        "[{0} {0:está lleno y rechaza|están llenos y rechazan} peticiones], mientras {1} no {1:tiene|tienen} trabajo."},
+    kLongQueue{"{1} requests wait at {0}.", "{1} peticiones esperan en {0}."},
+    kLongBesideIdle{"{1} requests wait at {0}, while {2} {2:has|have} nothing to do.",
+                    "{1} peticiones esperan en {0}, mientras {2} no {2:tiene|tienen} trabajo."},
+    kInService{"{0} {0:request is|requests are} in service, and {1} {1:waits|wait}.",
+               "Hay {0} {0:petición|peticiones} en servicio y {1} en espera."},
+    kHeldBack{"{0} {0:holds|hold} {1} {1:message|messages} back.",
+              "{0} {0:retiene|retienen} {1} {1:mensaje|mensajes}."};
+constexpr Text kNoRequest{"No request is in service.", "No hay ninguna petición en servicio."},
+    kNoneWaits{"{0} {0:request is|requests are} in service, and none waits.",
+               "Hay {0} {0:petición|peticiones} en servicio, y ninguna espera."};
+constexpr Text kLackEntries{"{0} {0:lacks|lack} entries that {1} {1:has|have}.",
+                            "{0} no {0:tiene|tienen} todas las entradas; {1}, sí."},
+    kAllLackEntries{"No node has all the entries.", "Ningún nodo tiene todas las entradas."},
+    kCopiesDiffer{"The {0} copies are in {1} different states.",
+                  "Las {0} copias están en {1} estados distintos."},
+    kCopiesEqual{"The {0} copies are equal.", "Las {0} copias son iguales."};
+
+/// A shorter queue is part of normal work.
+constexpr std::uint64_t kLongQueueFrom = 10;
+
+/// "Accounts 3 and 5", or "7 accounts". Requires a name.
+CaptionGap residents_gap(const std::vector<std::string>& names, const Text& noun, const Cast& cast) {
+  UserText words = noun_for(names.size(), noun), list;
+  if (names.size() > 3)
+    return {joined(CaptionChoice::number(names.size()).words, " ", without_article(words))};
+  for (const std::string& name : names)
+    list =
+        !list.empty() && &name == &names.back() ? say(kLastTwo, list, name) : joined(list, ", ", both(name));
+  for (std::string* const text : {&words.en, &words.es})
+    if (!text->empty())
+      text->front() = static_cast<char>(std::toupper(static_cast<unsigned char>(text->front())));
+  return {joined(words, " ", cast.shown(list)), names.size() == 1};
+}
+
+std::uint64_t sum_over(const NodeSet& nodes, std::uint64_t QueueLook::* figure, const CaptionChoice& choice) {
+  std::uint64_t sum = 0;
+  for (const NodeId node : nodes) sum += choice.badge(node).queue.value_or(QueueLook{}).*figure;
+  return sum;
+}
+
+NodeSet nodes_that_hold_back(const CaptionChoice& choice) {
+  return choice.nodes(
+      [&](NodeId node) { return choice.badge(node).queue && choice.badge(node).queue->workers == 0; });
+}
+
+void propose_for_residents(const Tray& tray, CaptionChoice& choice) {
+  const NodeSet homes = choice.nodes(
+      [&](NodeId node) { return choice.look(node).runs() && !choice.badge(node).residents.empty(); });
+  std::vector<std::string> all, homeless;
+  std::set<std::string> twice;
+  for (const NodeId node : homes)
+    for (const ResidentLook& one : choice.badge(node).residents) {
+      all.push_back(one.name);
+      if (one.is_twice) twice.insert(one.name);
+    }
+  if (!homes.empty()) {
+    const Text& noun = choice.badge(homes.front()).residents_noun;
+    if (twice.empty())
+      choice.propose(CaptionRank::calm, kLiveOn,
+                     {residents_gap(all, noun, choice.cast), choice.names(homes)});
+    else
+      choice.propose(CaptionRank::harm, kLiveTwice,
+                     {residents_gap({twice.begin(), twice.end()}, noun, choice.cast)});
+  }
+  if (tray.residents.empty()) return;
+  homeless.reserve(tray.residents.size());
+  for (const ResidentLook& one : tray.residents) homeless.push_back(one.name);
+  const CaptionGap lost = residents_gap(homeless, tray.noun, choice.cast);
+  if (const std::uint64_t waiting = sum_over(nodes_that_hold_back(choice), &QueueLook::length, choice);
+      waiting > 0)
+    choice.propose(CaptionRank::harm, kNowhereAndQueue, {lost, CaptionChoice::number(waiting)});
+  if (const TimerLook* const timer = awaited_timer(choice.moment))
+    choice.propose(CaptionRank::harm, kNowhereAndTimer,
+                   {lost, {choice.cast.shown(timer->label)}, {time_left_text(timer->left)}});
+  choice.propose(CaptionRank::harm, kLiveNowhere, {lost});
+}
+
+void propose_for_writes(CaptionChoice& choice) {
+  const NodeSet sources = choice.nodes(
+      [&](NodeId node) { return choice.badge(node).writes && choice.badge(node).writes->is_source; });
+  // Two of them have the sentence of their role.
+  if (sources.size() != 1) return;
+  const WritesLook writes = choice.badge(sources.front()).writes.value_or(WritesLook{});
+  if (writes.missing > 0)
+    choice.propose(
+        CaptionRank::harm, kSourceLacks,
+        {choice.names(sources), CaptionChoice::number(writes.missing), choice.names({writes.ahead})});
+  if (writes.is_alone && writes.only_here > 0)
+    choice.propose(CaptionRank::harm, kUnreplicated,
+                   {choice.names(sources), CaptionChoice::number(writes.only_here)});
+}
+
+void propose_for_queues(CaptionChoice& choice) {
+  const auto servers = [&](const auto& test) {
+    return choice.nodes([&](NodeId node) {
+      const std::optional<QueueLook>& queue = choice.badge(node).queue;
+      return queue && queue->workers > 0 && test(*queue);
+    });
+  };
+  const auto idle_beside = [&](const NodeSet& busy) {
+    NodeSet idle = servers([](const QueueLook& queue) { return queue.length + queue.in_service == 0; });
+    std::erase_if(idle,
+                  [&](NodeId node) { return choice.card(node).group != choice.card(busy.front()).group; });
+    return idle;
+  };
+  const auto waiting = [&](const NodeSet& nodes) {
+    return CaptionChoice::number(sum_over(nodes, &QueueLook::length, choice));
+  };
+  // A queue at its limit has a free place after each answer.
+  if (const NodeSet full = servers([](const QueueLook& queue) {
+        return queue.is_refusing && queue.length + queue.in_service > 0 &&
+               10 * queue.length >= 9 * queue.places;
+      });
+      !full.empty()) {
+    const NodeSet idle = idle_beside(full);
+    choice.propose(CaptionRank::harm, idle.empty() ? kRefuses : kRefusesBesideIdle,
+                   {choice.names(full), choice.names(idle)});
+  }
+  if (const NodeSet busy = servers([](const QueueLook& queue) { return queue.length >= kLongQueueFrom; });
+      !busy.empty()) {
+    const NodeSet idle = idle_beside(busy);
+    choice.propose(CaptionRank::waiting, idle.empty() ? kLongQueue : kLongBesideIdle,
+                   {choice.names(busy), waiting(busy), choice.names(idle)});
+  }
+  if (const NodeSet holders = nodes_that_hold_back(choice); !holders.empty())
+    choice.propose(CaptionRank::waiting, kHeldBack, {choice.names(holders), waiting(holders)});
+  const NodeSet all = servers([](const QueueLook&) { return true; });
+  if (all.empty()) return;
+  const std::uint64_t in_service = sum_over(all, &QueueLook::in_service, choice);
+  choice.propose(CaptionRank::calm,
+                 sum_over(all, &QueueLook::length, choice) > 0 ? kInService
+                 : in_service > 0                              ? kNoneWaits
+                                                               : kNoRequest,
+                 {CaptionChoice::number(in_service), waiting(all)});
+}
+
+void propose_declared(CaptionChoice& choice) {
+  for (const NodeId author : choice.nodes([&](NodeId node) { return !choice.look(node).is_paused; }))
+    for (const BadgeCaption& caption : choice.badge(author).captions) {
+      if (!choice.best().says.empty() && caption.rank <= choice.best().rank) continue;
+      const auto is_same = [&](const BadgeCaption& other) {
+        return other.says.in(Language::english) == caption.says.in(Language::english) &&
+               other.values == caption.values;
+      };
+      std::vector gaps{choice.names(choice.nodes(
+          [&](NodeId node) { return std::ranges::any_of(choice.badge(node).captions, is_same); }))};
+      for (const Value& value : caption.values)
+        gaps.push_back(value.type == ValueType::nodes
+                           ? choice.names(value.nodes)
+                           : CaptionGap{badge_words(value, *choice.cast.blueprint), value.number == 1});
+      choice.propose(caption.rank, caption.says, gaps);
+    }
+}
+
+void propose_for_cells(CaptionChoice& choice) {
+  const auto with_line = [&](const auto& test) {
+    return choice.nodes([&](NodeId node) {
+      return std::ranges::any_of(choice.badge(node).lines, [&](const BadgeLine& line) {
+        return line.kind == BadgeLine::Kind::log && test(line);
+      });
+    });
+  };
+  const NodeSet lacking = with_line([](const BadgeLine& line) {
+    return std::ranges::count(line.entries, BadgeItem::Look::missing, &BadgeItem::look) > 0;
+  }),
+                complete = set_difference(with_line([](const BadgeLine&) { return true; }), lacking);
+  if (!lacking.empty())
+    choice.propose(CaptionRank::activity, complete.empty() ? kAllLackEntries : kLackEntries,
+                   {choice.names(lacking), choice.names(complete)});
+  const NodeSet copies = choice.nodes([&](NodeId node) { return choice.badge(node).digest.has_value(); });
+  std::set<std::optional<std::uint64_t>> states;
+  for (const NodeId node : copies) states.insert(choice.badge(node).digest);
+  if (copies.size() < 2) return;
+  choice.propose(states.size() > 1 ? CaptionRank::activity : CaptionRank::calm,
+                 states.size() > 1 ? kCopiesDiffer : kCopiesEqual,
+                 {CaptionChoice::number(copies.size()), CaptionChoice::number(states.size())});
+}
+
+}  // namespace
+
+void propose_for_parts(const Tray& tray, CaptionChoice& choice) {
+  propose_for_residents(tray, choice);
+  propose_for_writes(choice);
+  propose_for_queues(choice);
+  propose_declared(choice);
+  propose_for_cells(choice);
+}
+
+}  // namespace netsplit::gui::scenes

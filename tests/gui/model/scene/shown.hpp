@@ -1,0 +1,74 @@
+#pragma once
+// A recorded run with its scene.
+
+#include <algorithm>
+#include <fstream>
+#include <iterator>
+
+#include "gui/model/playback/player.hpp"
+#include "sim/node/registry.hpp"
+#include "sim/run/setup/blueprint.hpp"
+#include "sim/scenario/json.hpp"
+#include "sim/scenario/reader.hpp"
+#include "tests/gui/model/scene/flaws.hpp"
+#include "tests/support/paths.hpp"
+#include "tests/support/run_text.hpp"
+
+namespace scene_test {
+
+using namespace std::chrono_literals;
+using namespace netsplit::gui::scenes;
+using netsplit::Duration;
+using netsplit::kStart;
+using netsplit::gui::Player;
+using netsplit::gui::scenes::Scene;
+using netsplit::gui::tests::flaws_of;
+using Strings = std::vector<std::string>;
+
+/// The scene's part of a window of 1366x768, and of a phone.
+inline constexpr Room kWindow{{1010, 520}}, kPhone{{386, 394}};
+
+/// `source` is the text of a scenario, or its path.
+inline std::shared_ptr<const netsplit::Blueprint> blueprint_from(const std::string& source) {
+  if (source.front() == '{') return netsplit::test::simulation_from(source).shared_blueprint();
+  const std::string path =
+      source.front() == '/' ? source : netsplit::tests::source_dir() + "/scenarios/" + source + ".json";
+  std::ifstream file(path);
+  netsplit::Problems problems;
+  const auto json = read_json(std::string{std::istreambuf_iterator<char>(file), {}}, path, problems);
+  const auto scenario = read_scenario(json.value(), path, netsplit::make_registry(), {}, problems);
+  return make_blueprint(scenario.value(), scenario->seed, {}, problems);
+}
+
+struct Shown {
+  explicit Shown(const std::string& source, const Room& room = kWindow) : player(blueprint_from(source)) {
+    player.record();
+    scene = Scene::of(player.recording(), room);
+  }
+  const Arrangement& at(Duration time) {
+    return scene.value().stage_at(player.at(kStart + time)).arrangement;
+  }
+  Box box(const std::string& name, Duration time = 0s) {
+    const std::vector<Card>& cards = scene.value().cast().cards;
+    const auto card = std::ranges::find_if(cards, [&](const Card& one) { return one.name.en == name; });
+    return at(time).placed.cards.at(static_cast<std::size_t>(card - cards.begin()));
+  }
+  std::ptrdiff_t count(const std::string& text, Duration time) {
+    return std::ranges::count_if(scene.value().shapes(player.at(kStart + time)),
+                                 [&](const Shape& s) { return s.text.en == text; });
+  }
+  std::string caption(Duration time) { return scene.value().caption(player.at(kStart + time)).says.en; }
+  MessageUse use_of(const std::string& message) const {
+    const netsplit::gui::Recording& run = player.recording();
+    MessageUse most = MessageUse::hidden;
+    for (const netsplit::gui::Flight& flight : run.flights)
+      if (run.message_names[flight.name] == message)
+        most = std::max(most, scene.value().cast().use_of(flight));
+    return most;
+  }
+
+  Player player;
+  std::optional<Scene> scene;
+};
+
+}  // namespace scene_test
