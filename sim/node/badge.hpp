@@ -153,8 +153,8 @@ class Badge {
   /// `Config` must be that of the protocol. Without a node, it has the default values.
   template <class Config>
   const Config& config() const {
-    static const Config kDefaults{};
-    return node_.config != nullptr ? *static_cast<const Config*>(node_.config) : kDefaults;
+    static const Config defaults{};
+    return node_.config != nullptr ? *static_cast<const Config*>(node_.config) : defaults;
   }
   /// The earliest deadline of one of the protocol's timers. Nothing if it is not armed.
   template <class Timer>

@@ -195,8 +195,8 @@ void BankClient::on_message(Ctx& ctx, NodeId, const BooksSay& books) {
 void BankClient::badge(const BankClient& self, Badge& b) {
   // One request is nearly always in transit.
   if (self.pending_.size() > 1) b.count({"pending", "pendientes"}, self.pending_.size());
-  else b.count({"done", "hechas"}, self.done_);
-  b.harm({"failed", "fallidas"}, self.refused_ + self.unknown_);
+  else b.count({"done", "completadas"}, self.done_);
+  b.harm({"unanswered", "sin respuesta"}, self.unknown_);
 }
 
 void BankClient::observe(Observed<BankClient>& o) {

@@ -125,7 +125,7 @@ void Beam::badge(const Beam& self, Badge& b) {
   else if (!shows_name && self.processes_.discarded() > 0)
     b.harm({"discarded", "descartados"}, self.processes_.discarded());
   else if (!shows_name) b.count({"received", "recibidos"}, self.processes_.received());
-  b.bar({"silence", "silencio"}, distribution.longest_silence(), self.intensity_);
+  b.bar({"silent ticks", "ticks sin señal"}, distribution.longest_silence(), self.intensity_);
   self.processes_.show(b);
 }
 

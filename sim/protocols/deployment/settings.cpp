@@ -157,16 +157,24 @@ void Controller::observe(Observed<Controller>& o) {
 
 void Controller::badge(const Controller& self, Badge& b) {
   b.count({"ready", "listos"}, self.ready_pods().size());
-  b.value({"version", "versión"}, self.durable.wanted.version);
+  b.value({"wants version", "pide la versión"}, self.durable.wanted.version);
   if (!self.durable.rollout) return;
+  const Duration limit = b.config<Config>().progress_deadline;
+  b.timer({"the progress deadline", "el plazo de avance"}, Timer::deadline, limit);
+  if (!b.deadline(Timer::deadline))
+    b.caption(CaptionRank::harm,
+              {"[The rollout of version {1} is stuck:] its progress deadline has passed.",
+               "[El despliegue de la versión {1} está atascado:] ha vencido su plazo."},
+              {Value::count(self.durable.wanted.version)});
+  const Duration lasted = std::chrono::floor<std::chrono::seconds>(b.now() - self.durable.rollout->began);
   const auto ready = std::ranges::count_if(self.durable.pods, [&](const PodRecord& pod) {
     return self.is_fresh(pod) && pod.ready_since && !pod.is_terminating;
   });
-  b.caption(
-      CaptionRank::activity,
-      {"{0} rolls out version {1}: {2} of {3} new pods {2:is|are} ready.",
-       "{0} despliega la versión {1}: {2} de {3} pods nuevos {2:está listo|están listos}."},
-      {Value::count(self.durable.wanted.version), Value::count(ready), Value::count(self.durable.replicas)});
+  b.caption(CaptionRank::activity,
+            {"After {4} of rolling out version {1}, {2} of {3} new pods {2:is|are} ready.",
+             "Tras {4} de despliegue de la versión {1}, {2} de {3} pods nuevos {2:está listo|están listos}."},
+            {Value::count(self.durable.wanted.version), Value::count(ready),
+             Value::count(self.durable.replicas), Value::quantity(Unit::duration, lasted.count())});
 }
 
 }  // namespace netsplit::k8s

@@ -219,8 +219,8 @@ void Load::badge(const Load& self, Badge& b) {
     const Value time = Value::quantity(Unit::duration, waited.count());
     b.harm({"no answer for", "sin respuesta"}, time);
     b.caption(
-        CaptionRank::harm,
-        {"[No request of {0} has succeeded] for {1}.", "[Ninguna petición de {0} sale bien] desde hace {1}."},
+        CaptionRank::waiting,
+        {"No request from {0} has succeeded for {1}.", "Ninguna petición de {0} tiene éxito desde hace {1}."},
         {time});
   } else {
     b.count({"response", "respuesta"}, self.done_ == 0

@@ -296,7 +296,8 @@ void LoadBalancer::badge(const LoadBalancer& self, Badge& b) {
   b.harm({"refused", "rechazadas"}, self.refused_);
   NodeSet left_out;
   for (std::uint32_t place = 0; place < self.targets_.size(); ++place)
-    if (self.health_[place].out_since > LocalTime{} && !std::ranges::binary_search(self.in_, place))
+    if (self.health_[place].out_since > LocalTime{} &&
+        !std::binary_search(self.in_.begin(), self.in_.end(), place))
       left_out.push_back(self.targets_[place].node);
   if (!left_out.empty() && self.durable.published.empty())
     b.caption(CaptionRank::activity,

@@ -257,7 +257,7 @@ void Pod::count_work(LocalTime now) {
 void Pod::badge(const Pod& self, Badge& b) {
   if (self.stage_ == Stage::none) return;
   b.row({.name = Value::text(""),
-         .entries = {{.text = "v" + std::to_string(self.spec_.version), .colour = self.spec_.version}}});
+         .entries = {{.text = fmt::format("v{}", self.spec_.version), .colour = self.spec_.version}}});
   b.value({"pod", "pod"}, pods::kStatesSaid[static_cast<std::size_t>(self.state_)]);
 }
 

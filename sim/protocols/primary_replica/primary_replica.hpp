@@ -324,6 +324,8 @@ struct PrimaryReplica {
   /// The place of each client's last write that went through this replica.
   std::map<NodeId, Index> written_;
   std::vector<Reading> reading_;
+  /// The writes that its rewinds have dropped, for the badge.
+  std::uint64_t dropped_ = 0;
 };
 
 }  // namespace netsplit::primary_replica

@@ -217,6 +217,7 @@ void PrimaryReplica::rewind(Ctx& ctx, const Ship& ship) {
     ++rewound.count;
     discard(ctx, entry);
   }
+  dropped_ += rewound.count;
   if (rewound.count != 0) ctx.mark(rewound);
 }
 

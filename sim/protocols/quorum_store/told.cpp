@@ -127,11 +127,13 @@ std::vector<UserText> QuorumStore::advise(const Config& config, const Surroundin
 void QuorumStore::badge(const QuorumStore& self, Badge& b) {
   b.headings({"key", "clave"}, {"value", "valor"});
   for (const auto& [key, entry] : self.durable.entries) {
-    if (b.rows().size() == Badge::kMostRows) break;
     b.row({.name = Value::count(key), .value = Value::count(entry.value)});
   }
   b.count({"hints", "para entregar"}, self.durable.hints.size());
   b.harm({"no quorum", "sin quórum"}, self.missed_);
+  if (!self.durable.hints.empty())
+    b.caption(CaptionRank::activity, {"{0} {0:keeps|keep} writes that another replica has missed.",
+                                      "{0} {0:guarda|guardan} escrituras que otra réplica no ha recibido."});
 }
 
 void QuorumStore::observe(Observed<QuorumStore>& o) {

@@ -279,7 +279,7 @@ void Raft::badge(const Raft& self, Badge& b) {
     b.bar(label, votes, voters);
     if (2 * votes > voters) return;
     b.caption(CaptionRank::waiting,
-              {"[{0} {0:has|have} no leader:] {1} {1:vote|votes} of {2} {1:is|are} no majority.",
+              {"[{0} {0:has|have} no leader:] {1} {1:vote|votes} of {2} {1:is|are} not a majority.",
                "[{0} no {0:tiene|tienen} líder:] {1} {1:voto|votos} de {2} no {1:es|son} mayoría."},
               {number(votes), number(voters)});
   };
@@ -295,7 +295,7 @@ void Raft::badge(const Raft& self, Badge& b) {
   if (const auto* candidate = std::get_if<Candidate>(&server.role()))
     show_votes({"votes", "votos"}, candidate->granted.size());
   else if (const auto* asking = std::get_if<PreCandidate>(&server.role()))
-    show_votes({"pre-votes", "votos previos"}, asking->granted.size());
+    show_votes({"pre-votes", "prevotos"}, asking->granted.size());
   if (votes_itself && !server.is_leader())
     b.timer({{"the election timeout", "el plazo de elección"},
              server.election_began(),

@@ -16,7 +16,7 @@ inline constexpr Text kTermHelp{"the term", "el mandato"};
 /// A pre-vote asks for the next term, and changes nothing at the voter.
 struct RequestVote {
   static constexpr std::string_view name = "request-vote";
-  static constexpr MessageLook look{{"vote requests", "pide el voto"}};
+  static constexpr MessageLook look{{"vote requests", "petición de voto"}};
   static constexpr std::string_view spanish = "una petición de voto|peticiones de voto";
   Term term = 0;
   Position last{};

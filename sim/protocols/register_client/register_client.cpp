@@ -230,7 +230,7 @@ void RegisterClient::count_outage(Ctx& ctx, WallTime began, bool is_ok) {
 void RegisterClient::badge(const RegisterClient& self, Badge& b) {
   // One request is nearly always in transit.
   if (self.pending_.size() > 1) b.count({"pending", "pendientes"}, self.pending_.size());
-  else b.count({"done", "hechas"}, self.done_);
+  else b.count({"done", "completadas"}, self.done_);
   b.harm({"failed", "fallidas"}, self.failed_ + self.unknown_);
 }
 

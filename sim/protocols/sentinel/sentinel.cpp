@@ -210,7 +210,17 @@ void Sentinel::observe(Observed<Sentinel>& o) {
 
 void Sentinel::badge(const Sentinel& self, Badge& b) {
   if (!self.servers_.empty()) b.value({"primary", "primario"}, Value::set({self.durable.primary}));
-  b.value({"epoch", "época"}, self.durable.config_epoch);
+  const auto primary = self.servers_.find(self.durable.primary);
+  const LocalTime since =
+      primary == self.servers_.end() ? b.now() : primary->second.unanswered.value_or(b.now());
+  if (self.suspects()) b.state({"suspects", "sospecha"});
+  if (self.suspects() || b.now() - since <= kPingPeriod)
+    b.value({"epoch", "época"}, self.durable.config_epoch);
+  else
+    b.timer({{"down-after", "down-after"},
+             since,
+             since + b.config<Config>().down_after_milliseconds,
+             BadgeTimer::Kind::awaited});
 }
 
 }  // namespace netsplit::sentinel

@@ -264,8 +264,7 @@ void Service::badge(const Service& self, Badge& b) {
     const std::uint64_t places = b.config<Config>().queue <= kMostPlaces ? b.config<Config>().queue : 0;
     const std::size_t length =
         places > 0 ? self.admission_.size() : std::min(self.jobs_.size(), self.waiting());
-    b.queue({.label = {"waiting", "en espera"},
-             .length = length,
+    b.queue({.length = length,
              .places = places,
              .in_service = self.jobs_.size() - length,
              .workers = b.config<Config>().workers,

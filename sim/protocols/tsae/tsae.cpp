@@ -67,20 +67,26 @@ std::vector<UserText> Tsae::advise(const Config& config, const Surroundings&) {
 void Tsae::badge(const Tsae& self, Badge& b) {
   const tsae::ReplicaLog& log = self.durable.log;
   b.digest(log.digest());
-  if (self.session_.with != kNobody) {
+  if (self.session_.with != kNobody && self.session_.summary.empty()) {
+    b.state({"asks for a session", "pide una sesión"});
+    b.caption(CaptionRank::activity,
+              {"{0} {0:asks|ask} {1} for a session.", "{0} {0:pide|piden} una sesión a {1}."},
+              {Value::set({self.session_.with})});
+  } else if (self.session_.with != kNobody) {
     b.state({"in a session", "en una sesión"});
     const std::vector<tsae::Entry>& lacking = self.session_.to_send;
     if (!lacking.empty() && !self.session_.is_sent)
-      b.caption(CaptionRank::activity,
-                {"{0} {0:is|are} in a session with {1}, which lacks {2} of its entries.",
-                 "{0} {0:está|están} en una sesión con {1}, al que le {2:falta|faltan} {2} de sus entradas."},
-                {Value::set({self.session_.with}), Value::count(std::ssize(lacking))});
+      b.caption(
+          CaptionRank::activity,
+          {"{0} {0:is|are} in a session with {1}, which lacks {2} of its entries.",
+           "{0} {0:está|están} en una sesión con {1}, a la que le {2:falta|faltan} {2} de sus entradas."},
+          {Value::set({self.session_.with}), Value::count(std::ssize(lacking))});
     b.caption(CaptionRank::activity,
               {"{0} {0:is|are} in a session with {1}, to exchange the entries that the other lacks.",
                "{0} {0:está|están} en una sesión con {1} para intercambiar las entradas que les faltan."},
               {Value::set({self.session_.with})});
   } else {
-    b.state({"site", "sitio"});
+    b.state({"site", "sede"});
   }
   if (self.sites_.size() > Badge::kMostLogs) {
     // There is no room for a row for each site. The last entry of each says as much, and survives a purge.
