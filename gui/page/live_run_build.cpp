@@ -127,7 +127,7 @@ std::string opened_answer(const std::string& name) {
                                  "no hay ningún escenario con este nombre"};
   for (const builder::Recipe& recipe : builder::recipes())
     if (recipe.name == name) return text_and_start(Draft(name + ".json", builder::tree_of(recipe), {}));
-  auto tree = advice::named_scenario(name);
+  auto tree = advice::named_scenario(name, true);
   if (!tree) throw BadInput(printable(name), say(kNoSuchScenario));
   return text_and_start(Draft("cluster.json", std::move(*tree), {}));
 }

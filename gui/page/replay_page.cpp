@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "gui/model/recording/sides_text.hpp"
 #include "gui/model/recording/step_kind.hpp"
 #include "gui/page/embedded_assets.hpp"
 #include "gui/page/replay.hpp"

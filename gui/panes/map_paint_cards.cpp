@@ -23,9 +23,10 @@ void MapPainter::draw_cards(const MapGesture& gesture) {
   for (const scenes::Shape& shape : scene_.shapes()) {
     if (!has_tiles && shape.depth >= scenes::Depth::card && !std::exchange(has_messages, true))
       draw_messages();
-    const bool is_reason = shape.node == kNobody
-                               ? shape.depth > scenes::Depth::line || shape.ink == Paint::harm
-                               : reasons_.tells_of(shape.node);
+    // Outside of the cards, only the signs of faults stay bright.
+    const bool is_reason = shape.node == kNobody ? shape.ink == Paint::harm || shape.fill == Paint::harm ||
+                                                       shape.ink == Paint::surface
+                                                 : reasons_.tells_of(shape.node);
     painter_.setOpacity(reasons_.empty() || is_reason ? 1 : kDim);
     shapes.paint(shape);
   }

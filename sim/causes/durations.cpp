@@ -114,12 +114,14 @@ EndedTime longest_value(const Simulation& simulation, const Story& story, const 
   return {{from, longest.time, metric.name}, graph.event_of(longest.row)};
 }
 
-/// A vacant role does not explain the failures if most of them began after a node took the role for good.
+/// A vacant role does not explain the failures if most of them waited mainly after a node took the role for
+/// good.
 bool fails_after(const std::vector<LaneLog::Change>& vacancy, const Simulation& simulation) {
   if (vacancy.empty() || vacancy.back().to == LaneState::on) return false;
   std::int64_t lead = 0;
   simulation.judge().measured().operations().for_each([&](const Operation& o) {
-    if (!o.acknowledged() && o.ended <= simulation.now()) lead += o.invoked > vacancy.back().at ? 1 : -1;
+    if (!o.acknowledged() && o.ended <= simulation.now())
+      lead += o.invoked + (o.ended - o.invoked) / 2 > vacancy.back().at ? 1 : -1;
   });
   return lead > 0;
 }

@@ -9,6 +9,8 @@ namespace {
 
 constexpr Text kBadBadge{"\"badge\" must list at most two of the fields",
                          "\"badge\" debe enumerar como mucho dos de los campos"};
+constexpr Text kUnknownBadgeField{"\"badge\" lists {}, which is not a declared field",
+                                  "\"badge\" enumera {}, que no es un campo declarado"};
 constexpr Text kBadBadgePart{
     "\"badge\" has the entry {}. Give it one of the keys cells, ring, bar and routine. Only cells can also have settled, and a position as colour",
     "\"badge\" tiene la entrada {}. Póngale una de las claves cells, ring, bar y routine. Solo cells admite además settled, y una posición como colour"};
@@ -100,6 +102,7 @@ void add_badge(const Line& declaration, Declared& declared, ProtocolInfo& info) 
   const Line& entries = part_of(declaration, "badge");
   std::vector<std::string> names;
   for (const auto& entry : entries.items()) {
+    if (entries.is_array() && entry.value().is_array()) reject(kBadBadgePart, excerpt(entry.value().dump()));
     if (entries.is_array() && entry.value().is_object()) add_badge_part(entry.value(), declared, info);
     else names.push_back(checked_name(entries.is_object() ? Line(entry.key()) : entry.value()));
   }
@@ -108,7 +111,8 @@ void add_badge(const Line& declaration, Declared& declared, ProtocolInfo& info) 
                  fields.begin() + std::min<std::ptrdiff_t>(std::ssize(fields), Badge::kMostValues));
   for (const std::string& name : names) {
     const auto field = static_cast<std::size_t>(std::ranges::find(fields, name) - fields.begin());
-    if (field == fields.size() || names.size() > Badge::kMostValues) reject(kBadBadge);
+    if (field == fields.size()) reject(kUnknownBadgeField, shown(name));
+    if (names.size() > Badge::kMostValues) reject(kBadBadge);
     if (declared.fields.is_collection(field)) declared.cells.push_back({field});
     else
       declared.badge.emplace_back(field,

@@ -268,10 +268,10 @@ class SlideDrawer {
     Lettering bold{17, ink == Paint::dim ? Paint::text : ink, true, Align::centre};
     const Lettering plain{16, ink};
     const bool is_inside = text_width(row.name, bold) <= right - left;
-    if (!is_inside) bold.size = 14;
+    if (!is_inside) bold.size = 16;
     const double name = text_width(row.name, bold), whole = name + text_width(row.body, plain) + 6;
     const bool has_body = is_inside && 0.9 * whole <= right - left;
-    const double rise = is_inside ? 0 : row.kind == Row::Kind::loss ? std::min(18.0, pitch_ - 16) : 11;
+    const double rise = is_inside ? 0 : std::min(13.0, pitch_ - 17);
     Box box = Box::around({(left + right) / 2, y_of(r) - rise},
                           {has_body ? std::min(whole, right - left) : name, bold.size});
     // In a low row, it keeps clear of the cross.

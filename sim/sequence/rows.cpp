@@ -44,6 +44,25 @@ bool carries(const std::vector<TraceField>& fields, const Value& value) {
          });
 }
 
+bool lacks_lifeline(NodeId node, const Focus& focus) {
+  return node != kNobody && !focus.lifelines.empty() && !contains(focus.lifelines, node);
+}
+
+/// A message from a node without a lifeline keeps its row only if it leads to a mark.
+Selection rows_of_lifelines(const StepLog& log, const Focus& focus) {
+  Selection selection = select_rows(log, focus);
+  std::set<Number> marked;
+  for (const Noted& noted : log.all())
+    if (noted.record.kind == RecordKind::mark) marked.insert(noted.step);
+  std::erase_if(selection, [&](const auto& row) {
+    const Record& r = log.at(row.first)->record;
+    const bool is_message = r.kind == RecordKind::delivered || r.kind == RecordKind::dropped;
+    return lacks_lifeline(r.node, focus) ||
+           (is_message && lacks_lifeline(r.other, focus) && !marked.contains(row.first));
+  });
+  return selection;
+}
+
 class RowWriter final : private Observer {
  public:
   RowWriter(const std::shared_ptr<const Blueprint>& blueprint, const Focus& focus, const StepLog& log,
@@ -264,6 +283,7 @@ class RowWriter final : private Observer {
         break;
       default: return;
     }
+    if (lacks_lifeline(record.other, focus_)) return set(Row::Kind::step, {});
     // An intruder may have changed the message on its way.
     if (record.body != nullptr) draft.fields = names_.fields(record);
     // Its arrow may end at a wall, far from the receiver.
@@ -369,12 +389,13 @@ void number_rows(const std::vector<AnswerStep>& steps, const StepLog& log, std::
 }
 
 /// The messages that arrived or were lost between two rows.
-std::size_t messages_between(const StepLog& log, Number after, Number before, SimTime until) {
+std::size_t messages_between(const StepLog& log, Number after, Number before, SimTime until,
+                             const Focus& focus) {
   std::size_t count = 0;
   for (Number n = after + 1; n < before && log.at(n) != nullptr; ++n)
     if (const Record& r = log.at(n)->record;
         (r.kind == RecordKind::delivered || r.kind == RecordKind::dropped) && r.node != r.other &&
-        r.time <= until)
+        r.time <= until && !lacks_lifeline(r.node, focus) && !lacks_lifeline(r.other, focus))
       ++count;
   return count;
 }
@@ -389,17 +410,12 @@ Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus fo
   const StepLog log(plain, focus);
   if (const Noted* last = log.of(focus.last); last != nullptr && focus.reads_pairs)
     add_deciding_field(plain, *last, focus);
-  Selection selection = select_rows(log, focus);
   made.lifelines = focus.lifelines;
-  const auto is_hidden = [&](NodeId node) {
-    return node != kNobody && !focus.lifelines.empty() && !contains(focus.lifelines, node);
-  };
-  std::erase_if(focus.steps, [&](const AnswerStep& step) { return is_hidden(step.node); });
-  std::erase_if(selection, [&](const auto& row) {
-    const Record& r = log.at(row.first)->record;
-    return is_hidden(r.node) ||
-           ((r.kind == RecordKind::delivered || r.kind == RecordKind::dropped) && is_hidden(r.other));
-  });
+  std::erase_if(focus.steps, [&](const AnswerStep& step) { return lacks_lifeline(step.node, focus); });
+  Selection selection = rows_of_lifelines(log, focus);
+  // A period that does not fit loses its routine before its end.
+  if (selection.size() > kRowsOfSlide * kMostSlides && !std::exchange(focus.folds_routine, true))
+    selection = rows_of_lifelines(log, focus);
   // Up to four gaps, the violation and the steps of the answer need rows too.
   for (; selection.size() + 5 + focus.steps.size() > kRowsOfSlide * kMostSlides; ++made.rows_left_out)
     selection.erase(!focus.has_goal() ? std::prev(selection.end()) : selection.begin());
@@ -411,7 +427,7 @@ Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus fo
   for (auto& [number, row] : rows) {
     if (!position.empty()) {
       const Row previous = made.rows.back();
-      const std::size_t hidden = messages_between(log, position.rbegin()->first, number, row.time);
+      const std::size_t hidden = messages_between(log, position.rbegin()->first, number, row.time, focus);
       made.hidden_messages += hidden;
       if (row.time - previous.time > (rows.rbegin()->second.time - rows.begin()->second.time) / 5 &&
           (hidden > 0 || row.sender == kNobody))

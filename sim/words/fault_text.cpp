@@ -402,44 +402,6 @@ UserText fault_ends(FaultId fault, const Blueprint& blueprint) {
   return is_ambiguous ? with_remark(ends, fault_scope(fault, blueprint)) : ends;
 }
 
-UserText with_sides_in_words(UserText text, FaultId fault, const Blueprint& blueprint,
-                             std::uint32_t occurrence) {
-  constexpr Text kSeparates{"separates {0} from {1}", "separa {0} de {1}"},
-      kOneWay{"from {0} to {1}", "de {0} hacia {1}"},
-      kLinksOf{"the links of {0} with {1}", "los enlaces de {0} con {1}"}, kAmong{"between {}", "entre {}"},
-      kSeveralSides{"{0} sides: {1}", "{0} lados: {1}"};
-  if (!is_of_blueprint(fault, blueprint)) return text;
-  const StepAt at{blueprint, fault, occurrence};
-  const Pairs* const pairs = std::visit(
-      [](const auto& verb) -> const Pairs* {
-        if constexpr (requires { verb.pairs; }) return &verb.pairs;
-        else return nullptr;
-      },
-      at.step().verb);
-  if (pairs == nullptr || at.is_as_written()) return text;
-  const std::vector<NodeSet> sides =
-      named_sides(fault, occurrence, blueprint).value_or(std::vector<NodeSet>{});
-  const std::string sets = at.sides(*pairs, true);
-  for (const Language language : {Language::english, Language::spanish}) {
-    std::string& said = language == Language::english ? text.en : text.es;
-    const std::size_t place = said.find(sets);
-    if (sides.empty() || place == std::string::npos) continue;
-    std::vector<std::string> names;
-    for (const NodeSet& side : sides)
-      names.push_back(side.size() <= 4 ? list_names(side, blueprint, language)
-                                       : list_in_sentence(side, blueprint, language, 3));
-    const Text& of_two = pairs->kind == Pairs::Kind::one_way                    ? kOneWay
-                         : std::holds_alternative<verbs::Split>(at.step().verb) ? kSeparates
-                                                                                : kLinksOf;
-    said.replace(place, sets.size(),
-                 sides.size() > 2                ? format(language, kSeveralSides, sides.size(),
-                                                          fmt::format("{}", fmt::join(names, "; ")))
-                 : sides.front() == sides.back() ? format(language, kAmong, names[0])
-                                                 : format(language, of_two, names[0], names[1]));
-  }
-  return text;
-}
-
 std::string fault_scope_short(FaultId fault, const Blueprint& blueprint,
                               std::optional<std::uint32_t> occurrence, Language language) {
   if (!is_of_blueprint(fault, blueprint)) return {};

@@ -30,9 +30,6 @@ UserText moment_in_words(const std::string& moment, const Blueprint& blueprint);
 /// hand. Of one that draws other nodes each time, those of that occurrence, counted from 0; with none, how
 /// they are drawn.
 UserText fault_scope(FaultId fault, const Blueprint& blueprint, std::optional<std::uint32_t> occurrence = {});
-/// Replaces the step's sets in a text by words: "{a,b} | {c..e}" by "separates a and b from c, d and e".
-UserText with_sides_in_words(UserText text, FaultId fault, const Blueprint& blueprint,
-                             std::uint32_t occurrence);
 /// The same as short as lanes need it: "a b | c d e".
 std::string fault_scope_short(FaultId fault, const Blueprint& blueprint,
                               std::optional<std::uint32_t> occurrence = {},

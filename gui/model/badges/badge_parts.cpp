@@ -193,7 +193,7 @@ void add_parts(const std::vector<std::vector<LayerBadge>>& read, const Simulatio
     for (ResidentLook& one : badge.residents) one.is_twice = homes[one.key] > 1;
     add_resident_lines(badge);
     for (const auto& [declared, is_shown] : read[n]) {
-      if (declared.queue() && (is_shown || !badge.residents_noun.empty()))
+      if (declared.queue() && (is_shown || declared.queue()->workers == 0))
         add_queue(declared, longest, badge);
       if (!declared.state().empty()) badge.state = say(declared.state());
       if (!is_shown) continue;

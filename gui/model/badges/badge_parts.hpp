@@ -7,12 +7,12 @@
 
 namespace netsplit::gui {
 
-inline constexpr Text kOfPlaces{"{0} of {1}", "{0} de {1}"}, kInServiceLabel{"in service", "en servicio"},
+inline constexpr Text kOfPlaces{"{0} of {1}", "{0} de {1}"}, kInServiceLabel{"in service", "en curso"},
     kServedLabel{"served", "atendidas"}, kRefusedLabel{"refused", "rechazadas"};
 /// A bar without a limit has at least this many places.
 inline constexpr std::uint64_t kLeastPlaces = 16;
 
-/// The badge of one layer. A hidden layer gives only its waits and its shards.
+/// The badge of one layer. A hidden layer gives only its state, its waits and its shards.
 struct LayerBadge {
   Badge badge;
   bool is_shown = true;

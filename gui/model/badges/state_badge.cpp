@@ -174,7 +174,6 @@ class BadgeWriter {
     }
     for (const BadgeRow& row : badge.rows()) made.lines.push_back(line_of(row));
     if (badge.rows_left_out() == 0) return;
-    ++made.shape.lines;
     made.lines.push_back({BadgeLine::Kind::heading, say(kBadgeMoreRows, badge.rows_left_out())});
   }
 
@@ -202,6 +201,7 @@ class BadgeWriter {
     }
     line.earlier += row.entries.size();
     line.widest = widest_;
+    line.keeps_colours = row.name.nodes.empty();
     const auto latest = orders_.find(line.label.en);
     if (latest == orders_.end()) return line;
     // An entry that the node has received and no longer has was purged. It is no gap.

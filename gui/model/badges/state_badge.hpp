@@ -106,6 +106,8 @@ struct BadgeLine {
   QueueLook queue{};
   /// Only for a log: the longest entry of all nodes, which gives all cells their width.
   std::string widest{};
+  /// Its solid cells mean "settled", so new entries keep their look.
+  bool keeps_colours = false;
   /// A value with another look is a cell. `shard` stands before it.
   BadgeItem::Look look = BadgeItem::Look::plain;
   UserText shard{};

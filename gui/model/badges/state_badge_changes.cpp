@@ -37,7 +37,8 @@ void mark_line(BadgeLine& line, const BadgeLine* before) {
   line.is_new = !line.value.empty() && line.value != old.value;
   if (line.is_new && line.kind == BadgeLine::Kind::value) line.was = old.value;
   for (BadgeItem& item : line.entries)
-    if (!item.text.empty() && std::ranges::none_of(old.entries, [&](const BadgeItem& other) {
+    if (!line.keeps_colours && !item.text.empty() &&
+        std::ranges::none_of(old.entries, [&](const BadgeItem& other) {
           return other.text == item.text && other.version == item.version;
         }))
       item.change = ItemChange::added;

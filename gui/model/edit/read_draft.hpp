@@ -13,7 +13,7 @@ namespace netsplit::gui {
 /// error.
 inline Draft read_draft(const std::string& path, const Overrides& overrides, Problems& problems) {
   try {
-    if (auto tree = advice::named_scenario(path)) return {path, std::move(*tree), overrides, {}};
+    if (auto tree = advice::named_scenario(path, true)) return {path, std::move(*tree), overrides, {}};
   } catch (const BadInput& error) {
     problems.add(error.problems());
     return {};

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "gui/model/map/node_beliefs.hpp"
+#include "gui/model/recording/sides_text.hpp"
 #include "gui/model/recording/step_kind.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
@@ -96,9 +97,9 @@ Line line_of(const Happening& happening, const Recording& recording, const Story
   const bool has_colon = happening.says.en.find(": ") != std::string::npos;
   line.says = happening.says.empty()
                   ? happening.title
-                  : say(has_colon ? kFaultLongLine : kFaultLine, happening.title, happening.says);
-  line.says = with_sides_in_words(line.says, happening.fault, blueprint,
-                                  story.occurrence_of(happening.fault, happening.time));
+                  : say(has_colon ? kFaultLongLine : kFaultLine, happening.title,
+                        with_sides_in_words(happening.says, happening.fault, blueprint,
+                                            story.occurrence_of(happening.fault, happening.time)));
   return line;
 }
 

@@ -69,7 +69,7 @@ LogTable log_table(const Simulation& simulation) {
       if (other != node && simulation.reaches(other, node))
         longest = std::max(longest, last_entry_of(its_log));
     const std::int64_t before = std::max<std::int64_t>(0, longest - std::int64_t{Badge::kMostEntries});
-    LogRow row{std::min(own, before), log_cell(log, std::min(own, before)), before > 0};
+    LogRow row{std::min(own, before), std::min(own, before) <= committed_in(log), before > 0};
     for (std::int64_t position = before + 1; position <= own; ++position)
       row.cells.push_back(log_cell(log, position));
     row.missing = static_cast<std::size_t>(longest - std::max(own, before));

@@ -18,9 +18,9 @@ struct LogCell {
 };
 
 struct LogRow {
-  /// The number of entries before the cells, and the last one of them.
+  /// The number of entries before the cells, and whether all of them are committed.
   std::int64_t folded = 0;
-  LogCell last_folded{};
+  bool is_fold_committed = true;
   /// Whether the rows of its side begin with the folded entries.
   bool has_fold = false;
   std::vector<LogCell> cells{};

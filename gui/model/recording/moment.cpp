@@ -132,7 +132,7 @@ class Looker {
       moment_.has_connections = moment_.has_connections || from.connected.layer != kNoLayer;
       for (const bool is_open : {true, false}) {
         const FieldRef field = is_open ? from.connected : from.disconnected;
-        if (moment_.nodes[n].status != NodeStatus::up || !runs(NodeId{n}, field)) continue;
+        if (field.layer == kNoLayer || !moment_.nodes[n].runs()) continue;
         const Value peers = simulation_.read(NodeId{n}, field);
         for (const NodeId peer : peers.nodes) moment_.connections.push_back({NodeId{n}, peer, is_open});
       }

@@ -49,7 +49,8 @@ void draw_bar(const BadgeLine& line, const Box& room, Shapes& shapes) {
 
 void draw_resident(const BadgeLine& line, Box room, bool is_large, Shapes& shapes) {
   if (is_large && !line.shard.empty())
-    shapes.push_back(text_shape(line.shard, room.take_left(kShardWidth), {13, Paint::dim}));
+    shapes.push_back(
+        text_shape(line.shard, room.take_left(kShardWidth).take_left(kShardWidth - 3), {13, Paint::dim}));
   room = room.grown(-1.5);
   const Paint ink = draw_cell(
       {.change = line.is_new ? BadgeItem::Change::added : BadgeItem::Change::none, .look = line.look}, room,

@@ -57,7 +57,7 @@ class CallDrawer {
       const Call& call = cast_.calls[number];
       const NodeId from = cast_.cards[call.caller].node(), to = cast_.cards[call.callee].node();
       if (moment_.is_vacant(from) || moment_.is_vacant(to)) continue;
-      used.exists = true;
+      used.exists = used.exists || !moment_.nodes[to.index()].is_stopped;
       if (is_up(from)) used.forth.add(call.forth, moment_.time, window);
       if (is_up(to)) used.back.add(call.back, moment_.time, window);
       used.is_open = used.is_open || (moment_.can_reach(from, to) && is_up(to));
@@ -75,6 +75,12 @@ class CallDrawer {
         used.back.sent > (line.is_passing ? used.forth.sent : 0) && (line.is_passing || used.forth.sent == 0);
     const LineLoad &load = is_back ? used.back : used.forth, &other = is_back ? used.forth : used.back;
     Path path = line.is_passing ? stage_.route_between(first.caller, first.callee) : line.path;
+    // Beside logs, the lines that a wall stops keep clear of the others.
+    if (is_walled && line.is_passing && stage_.arrangement.has_log_column && path.size() == 4)
+      path = {{path[0].x, path[0].y + 9},
+              {path[1].x - 38, path[1].y + 9},
+              {path[2].x - 38, path[2].y + 9},
+              {path[3].x, path[3].y + 9}};
     if (is_back) path = reversed(std::move(path));
     if (is_walled) return draw_to_wall(path, load, other);
     const double rate =
@@ -87,8 +93,11 @@ class CallDrawer {
                           ? Edge{Paint::accent, 1.8}
                           : Edge{Paint::line, std::min(4.0, 1 + std::round(std::sqrt(rate) * 0.6) / 2)};
     shapes_.push_back(path_shape(start_of(path, 1 - std::min(0.5, 4 / length_of(path))), edge));
+    // Two heads would fill a short line.
+    if (other.sent > 0 && length_of(path) < 24) return;
     shapes_.push_back(arrow_shape(path, edge.ink));
-    if (other.sent > 0 && !is_lost) shapes_.push_back(arrow_shape(reversed(path), edge.ink));
+    if (other.sent > 0 && !is_lost && other.names.contains(load.name()))
+      shapes_.push_back(arrow_shape(reversed(path), edge.ink));
     if (load.sent == 0) return;
     const bool has_rate = !line.is_passing && stage_.arrangement.kind == Arrangement::Kind::flow;
     labels_.push_back(
@@ -142,9 +151,9 @@ class CallDrawer {
     if (load.sent == 0) return;
     const double share = stage_.wall_share(path);
     const Path before = start_of(path, share);
-    shapes_.push_back(path_shape(before, {Paint::harm, 2}));
+    shapes_.push_back(path_shape(start_of(path, 0.99 * share), {Paint::harm, 2}));
     shapes_.push_back(
-        path_shape(start_of(reversed(path), 1 - share),
+        path_shape(start_of(reversed(path), 0.99 * (1 - share)),
                    other.sent > 0 ? Edge{Paint::harm, 2} : Edge{Paint::line, 1.2, Stroke::dotted}));
     const Box cross = Box::around(before.back(), {19, 19});
     if (std::ranges::none_of(taken_, [&](const Box& box) { return box.overlaps(cross); }))

@@ -33,7 +33,7 @@ constexpr Text kPartEnded{"ended", "terminó"};
 
 constexpr std::size_t kMostViewDots = 9;
 constexpr double kViewDot = 21, kViewLabel = 34, kViewRow = 27, kPartRow = 27, kCurveRow = 26, kStateRow = 17;
-constexpr double kWidestCard = 330, kLogValues = 122, kLogRow = 22;
+constexpr double kWidestCard = 334, kLogValues = 122, kLogRow = 22;
 constexpr Lettering kStateLetters{13, Paint::dim}, kPartLetters{14, Paint::text, true};
 
 bool is_large(Form form) { return form <= Form::card; }
@@ -140,8 +140,8 @@ class CardContent {
   }
   bool has_state_row() const {
     return !is_large(form_) && !is_wide() && form_ != Form::token &&
-           (look_.status == NodeStatus::down || look_.is_paused ||
-            (lines_.empty() && (condition_ || !own_state().empty() || has_flag())));
+           (look_.status == NodeStatus::down || look_.is_paused || condition_ ||
+            (lines_.empty() && (!own_state().empty() || has_flag())));
   }
   double foot() const {
     return (has_curve() ? kCurveRow : 0) + (has_log_row() ? kLogRow : 0) +

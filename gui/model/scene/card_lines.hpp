@@ -7,7 +7,7 @@
 
 namespace netsplit::gui::scenes {
 
-inline constexpr Text kCardSees{"sees", "ve a"};
+inline constexpr Text kCardSees{"sees", "ve"};
 
 /// The lines have the scenario's display names.
 std::vector<BadgeLine> card_lines(const Cast& cast, const Card& card, Form form, const CardState& state);

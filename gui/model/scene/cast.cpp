@@ -162,11 +162,11 @@ void add_message_uses(const Recording& recording, Cast& cast) {
                             0);
     cast.is_hidden.push_back(!scenario.shown_messages.empty() && !cast.is_named.back());
   }
-  for (const auto& protocol : cast.blueprint->protocols)
-    for (const auto* ports : {&protocol->serves, &protocol->calls})
-      for (const PortInfo& port : *ports)
-        for (const MessageInfo& message : port.messages)
-          if (others.contains(message.name)) cast.of_other_layers.insert(&message);
+  // A message that carries a parcel has the parcel's name.
+  cast.is_of_other_layer.resize(recording.message_names.size());
+  for (std::size_t f = 0; !others.empty() && f < recording.flights.size(); ++f)
+    if (const Flight& flight = recording.flights[f]; flight.message != nullptr)
+      cast.is_of_other_layer[flight.name] = others.contains(flight.message->name);
   cast.has_plain_links = topology_of(*cast.blueprint) != nullptr || cast.samples.front()->has_connections;
   for (const Group& group : scenario.groups)
     cast.is_in_background.push_back(
@@ -190,7 +190,7 @@ std::uint16_t line_number(const Flight& flight, const Recording& recording, Cast
 void add_calls(const Recording& recording, Cast& cast) {
   const std::size_t count = cast.cards.size();
   std::map<std::size_t, std::uint32_t> call_of;
-  std::map<const MessageInfo*, std::uint16_t> line_of;
+  std::map<std::uint16_t, std::uint16_t> line_of;
   for (const Flight& flight : recording.flights) {
     if (std::max(flight.from.index(), flight.to.index()) >= cast.card_of.size()) continue;
     const std::size_t from = cast.card_of[flight.from.index()], to = cast.card_of[flight.to.index()];
@@ -207,7 +207,7 @@ void add_calls(const Recording& recording, Cast& cast) {
     if (cast.use_of(flight) < MessageUse::shown) continue;
     const bool is_lost = flight.fate == Flight::Fate::dropped;
     cast.has_losses = cast.has_losses || is_lost;
-    const auto [line, is_new] = line_of.try_emplace(flight.message);
+    const auto [line, is_new] = line_of.try_emplace(flight.name);
     if (is_new) line->second = line_number(flight, recording, cast);
     Call& call = cast.calls[number];
     (call.caller == from ? call.forth : call.back)
@@ -293,8 +293,11 @@ void add_client_curves(const Recording& recording, Cast& cast) {
   for (const Entry& entry : recording.entries) {
     const Record& r = entry.record;
     const std::uint32_t card = r.kind == RecordKind::operation ? cast.card_of[r.node.index()] : kNone;
-    if (card == kNone || cast.cards[card].role != NodeRole::client) continue;
+    if (card == kNone) continue;
     const auto outcome = static_cast<netsplit::Outcome>(r.index);
+    if (outcome == netsplit::Outcome::fail || outcome == netsplit::Outcome::info)
+      cast.failures.push_back(r.time);
+    if (cast.cards[card].role != NodeRole::client) continue;
     if (outcome == netsplit::Outcome::invoke) {
       open.emplace(r.about, r.time);
     } else if (const auto began = open.extract(r.about)) {
@@ -308,7 +311,8 @@ void add_client_curves(const Recording& recording, Cast& cast) {
     for (std::size_t i = 0; i < kCurvePoints; ++i) {
       const Ended& ended = periods[i];
       const double x = static_cast<double>(i + 1) / kCurvePoints;
-      if (ended.ok > 0) cast.cards[card].curve.push_back({x, ended.time / ended.ok});
+      if (ended.ok + ended.failed > 0)
+        cast.cards[card].curve.push_back({x, ended.time / std::max(1.0, ended.ok)});
       cast.cards[card].failures.push_back({x, ended.failed / std::max(1.0, ended.ok + ended.failed)});
     }
 }
@@ -376,6 +380,11 @@ Cast cast_of(const Recording& recording, bool has_display_names) {
   return cast;
 }
 
+bool Call::is_in_use(SimTime now, Duration window) const {
+  const auto next = std::ranges::upper_bound(forth, now - window, {}, &Sending::sent);
+  return next != forth.end() && next->sent <= now;
+}
+
 MessageUse Cast::use_of(const Flight& flight) const {
   if (std::max(flight.from.index(), flight.to.index()) >= card_of.size() || is_hidden[flight.name])
     return MessageUse::hidden;
@@ -386,7 +395,7 @@ MessageUse Cast::use_of(const Flight& flight) const {
   if (is_named[flight.name] || message == nullptr) return shown;
   if (!hides_routine) return message->answers.empty() ? shown : MessageUse::routine;
   const bool is_routine = is_in_background[cards[from].group.index()] ||
-                          (cards[from].role != NodeRole::client && of_other_layers.contains(message)) ||
+                          (cards[from].role != NodeRole::client && is_of_other_layer[flight.name]) ||
                           (message->look ? message->look->is_routine : !message->answers.empty());
   return is_routine ? MessageUse::routine : shown;
 }

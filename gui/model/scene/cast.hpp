@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -66,6 +65,8 @@ struct Call {
   std::vector<Sending> forth{}, back{};
 
   bool is_shown() const { return !forth.empty() || !back.empty(); }
+  /// Whether the caller has sent a message in that time before `now`.
+  bool is_in_use(SimTime now, Duration window) const;
 };
 
 struct Cast {
@@ -105,11 +106,13 @@ struct Cast {
   /// For sentences.
   std::shared_ptr<const Blueprint> quoting{};
   std::vector<Duty> duties{};
+  /// When an operation ended without success, ascending.
+  std::vector<SimTime> failures{};
   std::vector<UserText> line_names{};
   /// By the position of its name: whether `subject` names a message, and whether it names only others.
   std::vector<bool> is_named{}, is_hidden{};
-  /// The messages that only layers outside the subject receive. They count as routine.
-  std::set<const MessageInfo*> of_other_layers{};
+  /// In the same order: only layers outside the subject receive it, so it counts as routine.
+  std::vector<bool> is_of_other_layer{};
   /// Its lines are the links of a topology or the connections of peers, which have no names.
   bool has_plain_links = false;
   /// By group: see is_background().

@@ -14,7 +14,7 @@ using CellLook = BadgeItem::Look;
 
 constexpr Lettering kEntryLetters{14, Paint::text, true, Align::centre},
     kFoldLetters{13, Paint::dim, false, Align::centre};
-constexpr double kEntryGap = 3, kFoldWidth = 28, kWidestEntry = 110, kColumnWidth = 21, kColumnCell = 13,
+constexpr double kEntryGap = 3, kFoldWidth = 28, kWidestEntry = 104, kColumnWidth = 21, kColumnCell = 13,
                  kColumnHead = 16;
 
 double entry_width(const BadgeLine& line, const BadgeItem& entry) {
@@ -29,7 +29,9 @@ void draw_log_cell(const LogCell& cell, const std::string& below, Box box, Shape
                                                            : CellLook::unsettled,
                                .colour = cell.term.value_or(0)},
                               box, shapes);
-  box = box.grown(-2);
+  if (!cell.term && !cell.is_committed)
+    shapes.push_back(box_shape(Depth::mark, box, 5, Paint::none, {Paint::dim, 1.1, Stroke::dashed}));
+  box = Box::around(box.middle(), {box.width - (has_two_rows ? 8 : 2), box.height - 4});
   shapes.push_back(text_shape(both(cell.term ? fmt::to_string(*cell.term) : "…"),
                               box.take_top(box.height * (has_two_rows ? 0.56 : 1)),
                               {17, ink, true, Align::centre}));
@@ -126,7 +128,8 @@ void draw_log(const LogTable& logs, NodeId node, Box room, Shapes& shapes) {
   const auto next = [&] { return room.take_left(width).take_left(width - kEntryGap); };
   if (row.has_fold && row.folded == 0) draw_cell({.look = CellLook::missing}, next(), shapes);
   else if (row.has_fold)
-    draw_log_cell(row.last_folded, row.folded == 1 ? "#1" : fmt::format("#1–{}", row.folded), next(), shapes);
+    draw_log_cell({.is_committed = row.is_fold_committed},
+                  row.folded == 1 ? "#1" : fmt::format("#1–{}", row.folded), next(), shapes);
   for (const LogCell& cell : row.cells)
     draw_log_cell(cell, cell.term && cell.content.empty() ? "no-op" : cell.content, next(), shapes);
   for (std::size_t i = 0; i < row.missing; ++i) draw_cell({.look = CellLook::missing}, next(), shapes);

@@ -16,7 +16,7 @@ constexpr Text kWorkerFree{"free", "libre"}, kRefusedNow{"{} refused", "{0} {0:r
     kRefusedEarlier{"{} refused earlier", "{0} {0:rechazada|rechazadas} antes"},
     kDotScale{"● = {}", "● = {}"};
 constexpr std::uint64_t kMostDots = 50;
-constexpr double kLargeDot = 16, kSmallDot = 7.5, kQueueText = 21, kWorkerColumn = 72, kServedColumn = 62,
+constexpr double kLargeDot = 16, kSmallDot = 7.5, kQueueText = 21, kWorkerColumn = 76, kServedColumn = 62,
                  kDotMargin = 4;
 
 struct Dots {

@@ -16,13 +16,13 @@ constexpr Text kSignUnique{"must be the only one", "solo puede haber uno"};
 constexpr Text kSignLeader{"leads those it reaches", "lidera a los que alcanza"};
 constexpr Text kSignRing{"time left: {}", "tiempo restante: {}"}, kSignTimer{"time left", "tiempo restante"},
     kSignRequest{"a request", "una petición"}, kSignSlot{"a free slot", "un hueco libre"};
-constexpr Text kSignLost{"lost message", "mensaje perdido"};
+constexpr Text kSignLost{"does not arrive", "no llega"};
 constexpr Text kSignRate{"messages a second", "mensajes por segundo"};
 constexpr Text kSignResponse{"curve: response time; red: failures",
                              "curva: tiempo de respuesta; rojo: fallos"};
 constexpr Text kSignBarCurve{"the bar over time", "la barra en el tiempo"};
 constexpr Text kSignConnected{"this end is connected", "este extremo sigue conectado"};
-constexpr Text kSignGivenUp{"this end has given up", "este extremo la da por perdida"};
+constexpr Text kSignGivenUp{"this end has given up", "este extremo se ha desconectado"};
 constexpr Text kSignSeen{"nodes that it sees; tick: half", "nodos que ve; la raya marca la mitad"};
 constexpr Text kSignMistaken{"its view differs from the network", "su vista no coincide con la red"};
 constexpr Text kSignCommitted{"committed entry, with its term", "entrada confirmada, con su mandato"};
@@ -31,7 +31,7 @@ constexpr Text kSignUncommitted{"not known as committed", "no consta como confir
 struct SignsOfRun {
   bool has_suspects = false, has_unique = false, has_leader = false, has_log = false, has_changes = false,
        has_lost_end = false;
-  bool has_queue = false, has_slots = false, has_timer = false;
+  bool has_queue = false, has_slots = false, has_timer = false, has_unsettled = false;
   UserText bar, ring;
 
   void add(const Moment& moment) {
@@ -50,6 +50,9 @@ struct SignsOfRun {
     for (const StateBadge& badge : moment.state_badges)
       for (const BadgeLine& line : badge.lines) {
         has_log = has_log || line.kind == BadgeLine::Kind::log;
+        has_unsettled = has_unsettled ||
+                        (line.kind == BadgeLine::Kind::log &&
+                         std::ranges::count(line.entries, BadgeItem::Look::unsettled, &BadgeItem::look) > 0);
         has_changes = has_changes || line.shows_changes();
         if (line.is_bar()) bar = line.label;
       }
@@ -96,7 +99,7 @@ std::vector<LegendEntry> Scene::legend() const {
       say(kSignMistaken));
   const bool has_cells = form < Form::token && std::ranges::any_of(cast_.cards, &Card::has_log);
   add(has_cells, {box_shape(Depth::fill, square, 4, Paint::side1)}, say(kSignCommitted));
-  add(has_cells,
+  add(has_cells || run.has_unsettled,
       {box_shape(Depth::fill, square.grown(-1), 4, Paint::side1_soft, {Paint::side1, 1.2, Stroke::dashed})},
       say(kSignUncommitted));
   Shapes ring, timer;

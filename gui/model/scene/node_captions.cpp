@@ -14,30 +14,30 @@ namespace {
 
 constexpr Text kTwoHolders{"[{0} act as {1} at the same time.]", "[{0} actúan como {1} a la vez.]"},
     kNoHolder{"[There is no {0}.]", "[No hay {0}.]"},
-    kNoHolderAndTimer{"[There is no {0}], and {1} lasts {2} more.", "[No hay {0}], y {1} dura {2} más."},
+    kNoHolderAndTimer{"[There is no {0}], and {1} lasts {2} more.", "[No hay {0}], y {1} vence en {2}."},
     kNoHolderAndDown{"{1} {1:is|are} down, and [there is no {0}.]",
                      "{1} {1:está caído|están caídos}, y [no hay {0}.]"},
     kHolder{"The {1} is {0}.", "{0} actúa como {1}."},
-    kHolderAndDown{"The {1} is {0}, and {2} {2:is|are} down.",
+    kHolderAndDown{"The {1} is {0}, while {2} {2:is|are} down.",
                    "{0} actúa como {1}, y {2} {2:está caído|están caídos}."},
-    kHolderCutOff{"The {1} is {0}, but it cannot reach {2}.", "{0} actúa como {1}, pero no alcanza a {2}."};
+    kHolderCutOff{"The {1} is {0}, but it cannot reach {2}.", "{0} actúa como {1}, pero no llega a {2}."};
 constexpr Text kSplit{"A split separates {0} from {1}.", "Una partición separa {0} de {1}."},
     kSplitUnnoticed{"A split separates {0} from {1}, and no node has noticed it.",
                     "Una partición separa {0} de {1}, y ningún nodo lo ha notado."},
     kSplitAndTimer{"A split separates {0} from {1}, and {2} lasts {3} more.",
-                   "Una partición separa {0} de {1}, y {2} dura {3} más."},
+                   "Una partición separa {0} de {1}, y {2} vence en {3}."},
     kManySides{"The network is split into {0} sides.", "La red está partida en {0} lados."},
-    kTwoGroups{"[There are two separate groups:] one of {0}, and one of {1}.",
+    kTwoGroups{"[There are two separate groups:] one has {0}, and the other has {1}.",
                "[Hay dos grupos separados:] uno con {0}, y otro con {1}."},
     kDown{"{0} {0:is|are} down.", "{0} {0:está caído|están caídos}."},
     kDownAndTimer{"{0} {0:is|are} down, and {1} lasts {2} more.",
-                  "{0} {0:está caído|están caídos}, y {1} dura {2} más."},
+                  "{0} {0:está caído|están caídos}, y {1} vence en {2}."},
     kDownUnnoticed{"{0} {0:is|are} down, but {1} {1:has|have} not noticed.",
                    "{0} {0:está caído|están caídos}, pero {1} no lo {1:ha|han} notado."},
     kPaused{"{0} {0:is|are} paused.", "{0} {0:está|están} en pausa."},
     kSuspected{"{0} {0:runs|run}, but {1} {1:suspects|suspect} {0:it|them}.",
                "{0} {0:funciona|funcionan}, pero {1} {1:sospecha|sospechan} de {0:él|ellos}."},
-    kOnlyTimer{"Recovery waits: {0} lasts {1} more.", "La recuperación espera: {0} dura {1} más."},
+    kOnlyTimer{"Recovery waits: {0} lasts {1} more.", "La recuperación espera: {0} vence en {1}."},
     kFlagCount{"On {0} of {1} nodes, this is true: {2}.", "En {0} de {1} nodos se cumple: {2}."},
     kAllSee{"The {0} members see each other.", "Los {0} miembros se ven entre sí."},
     kAllRun{"{0} {0:node is|nodes are} running.", "Hay {0} {0:nodo|nodos} en marcha."};
@@ -47,6 +47,21 @@ constexpr Text kSlowNodes{"{0} {0:works|work} more slowly than usual.",
     kConnected{"{0} of {1} {1:pair|pairs} of nodes {0:is|are} connected.",
                "{0} de {1} {1:par|pares} de nodos {0:está conectado|están conectados}."},
     kCalling{"{0} {0:calls|call} {1}.", "{0} {0:llama|llaman} a {1}."};
+constexpr Text kFailing{"[{0} {0:request|requests} did not succeed] in the last {1}.",
+                        "[{0} {0:petición no tuvo|peticiones no tuvieron} éxito] en los últimos {1}."},
+    kFailingAndDown{
+        "{2} {2:is|are} down, and [{0} {0:request|requests} did not succeed] in the last {1}.",
+        "{2} {2:está caído|están caídos}, y [{0} {0:petición no tuvo|peticiones no tuvieron} éxito] en los últimos {1}."},
+    kFailingAndSlow{
+        "{2} {2:is|are} slow, and [{0} {0:request|requests} did not succeed] in the last {1}.",
+        "{2} {2:va lento|van lentos}, y [{0} {0:petición no tuvo|peticiones no tuvieron} éxito] en los últimos {1}."};
+constexpr Text kPausedAndLeft{
+    "{0} {0:is|are} paused, and {1} {1:counts|count} {0:it|them} as failed.",
+    "{0} {0:está|están} en pausa, y {1} {0:lo|los} {1:da|dan} por {0:caído|caídos}."};
+constexpr Text kOneHasMajority{"[{0} act as {1}], but only {2} reaches a majority.",
+                               "[{0} actúan como {1}], pero solo {2} llega a una mayoría."},
+    kNoneHasMajority{"[{0} act as {1}], but none reaches a majority.",
+                     "[{0} actúan como {1}], pero ninguno llega a una mayoría."};
 /// By LinkLook::Kind.
 constexpr Text kFaultyLinks[] = {
     {"The link from {0} to {1} is cut.", "El enlace de {0} hacia {1} está cortado."},
@@ -69,6 +84,19 @@ NodeSet nodes_with_views(const CaptionChoice& choice) {
       [&](NodeId node) { return choice.card(node).has_view && !choice.look(node).together.empty(); });
 }
 
+/// Keeps the leaders that can exchange messages with most of the nodes that have a log.
+NodeSet with_majority(NodeSet leaders, const CaptionChoice& choice) {
+  const NodeSet all = choice.nodes([&](NodeId node) { return choice.card(node).has_log; });
+  std::erase_if(leaders, [&](NodeId leader) {
+    const auto answers = [&](NodeId node) {
+      return choice.look(node).runs() && choice.moment.gets_to(leader, node) &&
+             choice.moment.gets_to(node, leader);
+    };
+    return 2 * std::ranges::count_if(all, answers) <= std::ssize(all);
+  });
+  return leaders;
+}
+
 void propose_for_role(const Cast::Duty& duty, const Division& division, CaptionChoice& choice) {
   const NodeSet holders = choice.nodes([&](NodeId node) {
     return std::ranges::any_of(choice.look(node).titles, [&](const NodeTitle& title) {
@@ -78,6 +106,10 @@ void propose_for_role(const Cast::Duty& duty, const Division& division, CaptionC
   const NodeSet down = failed_nodes(choice);
   const CaptionGap word{choice.cast.shown(duty.word)};
   const TimerLook* const timer = awaited_timer(choice.moment);
+  if (holders.size() > 1 && choice.card(holders.front()).has_log)
+    if (const NodeSet able = with_majority(holders, choice); able.size() < 2)
+      choice.propose(CaptionRank::harm, able.empty() ? kNoneHasMajority : kOneHasMajority,
+                     {choice.names(holders), word, choice.names(able)});
   if (holders.size() > 1)
     return choice.propose(CaptionRank::harm, kTwoHolders, {choice.names(holders), word});
   if (holders.empty() && choice.moment.time < duty.since) return;
@@ -157,8 +189,16 @@ void propose_for_views(CaptionChoice& choice) {
 
 void propose_for_failures(CaptionChoice& choice) {
   if (const NodeSet paused = choice.nodes([&](NodeId node) { return choice.look(node).is_paused; });
-      !paused.empty())
-    choice.propose(CaptionRank::waiting, kPaused, {choice.names(paused)});
+      !paused.empty()) {
+    const NodeSet accusers = choice.nodes([&](NodeId node) {
+      return std::ranges::all_of(paused, [&](NodeId one) {
+        return contains(choice.look(node).failed, one) ||
+               std::ranges::count(choice.moment.connections, ConnectionLook{node, one, false}) > 0;
+      });
+    });
+    choice.propose(CaptionRank::waiting, accusers.empty() ? kPaused : kPausedAndLeft,
+                   {choice.names(paused), choice.names(accusers)});
+  }
   const NodeSet down = failed_nodes(choice);
   if (down.empty()) return;
   if (const TimerLook* const timer = awaited_timer(choice.moment))
@@ -172,17 +212,36 @@ void propose_for_failures(CaptionChoice& choice) {
   choice.propose(CaptionRank::activity, kDown, {choice.names(down)});
 }
 
-void propose_for_conditions(CaptionChoice& choice) {
+NodeSet nodes_with_sign(Icon sign, const CaptionChoice& choice) {
   if (std::ranges::count(choice.moment.acting, true) == 0 || choice.moment.nodes.size() > kMostBadgeNodes)
+    return {};
+  return choice.nodes([&](NodeId node) {
+    const auto condition = condition_of(node, choice.moment, choice.cast);
+    return condition && condition->icon == sign;
+  });
+}
+
+void propose_for_requests(const Division& division, CaptionChoice& choice) {
+  const NodeSet intruders = nodes_with_sign(Icon::search, choice), slow = nodes_with_sign(Icon::slow, choice),
+                down = failed_nodes(choice);
+  if (!intruders.empty()) choice.propose(CaptionRank::harm, kIntruders, {choice.names(intruders)});
+  if (!slow.empty()) choice.propose(CaptionRank::waiting, kSlowNodes, {choice.names(slow)});
+  const auto until = [&](SimTime time) { return std::ranges::upper_bound(choice.cast.failures, time); };
+  const auto failed =
+      static_cast<std::uint64_t>(until(choice.moment.time) - until(choice.moment.time - kRateWindow));
+  // A sentence about a split, a wait or another harm says more: it has the reason.
+  if (failed == 0 || !division.empty() || !choice.best().stressed.empty() ||
+      awaited_timer(choice.moment) != nullptr)
     return;
-  std::map<Icon, NodeSet> affected;
-  for (const Card& card : choice.cast.cards)
-    if (const auto condition = condition_of(card.node(), choice.moment, choice.cast))
-      affected[condition->icon].push_back(card.node());
-  if (affected.contains(Icon::search))
-    choice.propose(CaptionRank::harm, kIntruders, {choice.names(affected[Icon::search])});
-  if (affected.contains(Icon::slow))
-    choice.propose(CaptionRank::waiting, kSlowNodes, {choice.names(affected[Icon::slow])});
+  const bool has_cause = !down.empty() || !slow.empty();
+  // A healthy system may decline requests, for example for a lack of funds.
+  if (!has_cause && choice.moment.links.empty()) return;
+  choice.propose(
+      has_cause ? CaptionRank::harm : CaptionRank::waiting,
+      !has_cause     ? kFailing
+      : down.empty() ? kFailingAndSlow
+                     : kFailingAndDown,
+      {CaptionChoice::number(failed), {both(kRateWindow)}, choice.names(down.empty() ? slow : down)});
 }
 
 void propose_for_connections(CaptionChoice& choice) {
@@ -203,10 +262,7 @@ void propose_for_clients(CaptionChoice& choice) {
   NodeSet callers, callees;
   for (const Call& call : choice.cast.calls) {
     const Card& caller = choice.cast.cards[call.caller];
-    if (caller.role != NodeRole::client) continue;
-    const auto next =
-        std::ranges::upper_bound(call.forth, choice.moment.time - kRateWindow, {}, &Sending::sent);
-    if (next == call.forth.end() || next->sent > choice.moment.time) continue;
+    if (caller.role != NodeRole::client || !call.is_in_use(choice.moment.time, kRateWindow)) continue;
     callers = set_union(callers, caller.nodes);
     callees = set_union(callees, choice.cast.cards[call.callee].nodes);
   }
@@ -242,7 +298,7 @@ void propose_for_nodes(const Division& division, CaptionChoice& choice) {
   if (!division.empty()) propose_for_split(division, choice);
   propose_for_failures(choice);
   propose_for_views(choice);
-  propose_for_conditions(choice);
+  propose_for_requests(division, choice);
   if (const TimerLook* const timer = awaited_timer(choice.moment))
     choice.propose(CaptionRank::waiting, kOnlyTimer,
                    {{choice.cast.shown(timer->label)}, {time_left_text(timer->left)}});

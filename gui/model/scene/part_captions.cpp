@@ -16,7 +16,7 @@ constexpr Text kLiveTwice{"[{0} {0:lives|live} on two nodes at once.]",
                           "[{0} {0:está|están} en dos nodos a la vez.]"},
     kLiveNowhere{"[{0} {0:lives|live} nowhere.]", "[{0} no {0:está|están} en ningún nodo.]"},
     kNowhereAndTimer{"[{0} {0:lives|live} nowhere], and {1} lasts {2} more.",
-                     "[{0} no {0:está|están} en ningún nodo], y {1} dura {2} más."},
+                     "[{0} no {0:está|están} en ningún nodo], y {1} vence en {2}."},
     kNowhereAndQueue{"[{0} {0:lives|live} nowhere], and {1} {1:message waits|messages wait}.",
                      "[{0} no {0:está|están} en ningún nodo], y {1} {1:mensaje espera|mensajes esperan}."},
     kLiveOn{"{0} {0:lives|live} on {1}.", "{0} {0:está|están} en {1}."}, kLastTwo{"{0} and {1}", "{0} y {1}"};
@@ -34,14 +34,14 @@ constexpr Text kRefuses{"[{0} {0:is|are} full and {0:refuses|refuse} requests.]"
     kLongBesideIdle{"{1} requests wait at {0}, while {2} {2:has|have} nothing to do.",
                     "{1} peticiones esperan en {0}, mientras {2} no {2:tiene|tienen} trabajo."},
     kInService{"{0} {0:request is|requests are} in service, and {1} {1:waits|wait}.",
-               "Hay {0} {0:petición|peticiones} en servicio y {1} en espera."},
+               "Hay {0} {0:petición|peticiones} en curso y {1} en espera."},
     kHeldBack{"{0} {0:holds|hold} {1} {1:message|messages} back.",
               "{0} {0:retiene|retienen} {1} {1:mensaje|mensajes}."};
-constexpr Text kNoRequest{"No request is in service.", "No hay ninguna petición en servicio."},
+constexpr Text kNoRequest{"No request is in service.", "No hay ninguna petición en curso."},
     kNoneWaits{"{0} {0:request is|requests are} in service, and none waits.",
-               "Hay {0} {0:petición|peticiones} en servicio, y ninguna espera."};
+               "Hay {0} {0:petición|peticiones} en curso, y ninguna espera."};
 constexpr Text kLackEntries{"{0} {0:lacks|lack} entries that {1} {1:has|have}.",
-                            "{0} no {0:tiene|tienen} todas las entradas; {1}, sí."},
+                            "A {0} {0:le|les} faltan entradas que {1} ya {1:tiene|tienen}."},
     kAllLackEntries{"No node has all the entries.", "Ningún nodo tiene todas las entradas."},
     kCopiesDiffer{"The {0} copies are in {1} different states.",
                   "Las {0} copias están en {1} estados distintos."},
@@ -122,6 +122,14 @@ void propose_for_writes(CaptionChoice& choice) {
                    {choice.names(sources), CaptionChoice::number(writes.only_here)});
 }
 
+/// Between two requests, a server only seems to have nothing to do.
+bool gets_requests(NodeId server, const CaptionChoice& choice) {
+  return std::ranges::any_of(choice.cast.calls, [&](const Call& call) {
+    return call.callee == choice.cast.card_of[server.index()] &&
+           call.is_in_use(choice.moment.time, std::chrono::seconds{1});
+  });
+}
+
 void propose_for_queues(CaptionChoice& choice) {
   const auto servers = [&](const auto& test) {
     return choice.nodes([&](NodeId node) {
@@ -131,8 +139,9 @@ void propose_for_queues(CaptionChoice& choice) {
   };
   const auto idle_beside = [&](const NodeSet& busy) {
     NodeSet idle = servers([](const QueueLook& queue) { return queue.length + queue.in_service == 0; });
-    std::erase_if(idle,
-                  [&](NodeId node) { return choice.card(node).group != choice.card(busy.front()).group; });
+    std::erase_if(idle, [&](NodeId node) {
+      return choice.card(node).group != choice.card(busy.front()).group || gets_requests(node, choice);
+    });
     return idle;
   };
   const auto waiting = [&](const NodeSet& nodes) {
@@ -170,9 +179,9 @@ void propose_declared(CaptionChoice& choice) {
   for (const NodeId author : choice.nodes([&](NodeId node) { return !choice.look(node).is_paused; }))
     for (const BadgeCaption& caption : choice.badge(author).captions) {
       if (!choice.best().says.empty() && caption.rank <= choice.best().rank) continue;
+      // One declaration has one literal.
       const auto is_same = [&](const BadgeCaption& other) {
-        return other.says.in(Language::english) == caption.says.in(Language::english) &&
-               other.values == caption.values;
+        return other.says.en.data() == caption.says.en.data() && other.values == caption.values;
       };
       std::vector gaps{choice.names(choice.nodes(
           [&](NodeId node) { return std::ranges::any_of(choice.badge(node).captions, is_same); }))};

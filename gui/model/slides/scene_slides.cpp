@@ -66,7 +66,7 @@ Shapes stop_text(const Bookmark& stop, const Answer* answer, const Cast& cast, L
     if (answer != nullptr) paragraphs.emplace_back(say(kSlideAnswer, answer->right), true);
     else if (const auto* options = std::get_if<std::vector<Question::Option>>(&stop.question->answer))
       for (const Question::Option& option : *options)
-        paragraphs.emplace_back(joined(both("○"), " ", option.says), false);
+        paragraphs.emplace_back(both("○ " + option.says.in(language)), false);
   }
   for (int size = 28;; size -= 2) {
     Shapes shapes;

@@ -265,7 +265,7 @@ void add_present_settings(const std::vector<std::string>& sets, const std::vecto
   }
 }
 
-std::optional<Json> named_scenario(const std::string& path) {
+std::optional<Json> named_scenario(const std::string& path, bool has_display_names) {
   std::string name = path;
   const TypedFields typed = take_fields(name);
   const std::size_t hash = name.rfind('#');
@@ -284,6 +284,7 @@ std::optional<Json> named_scenario(const std::string& path) {
   for (const TrialScenario& one : campaign.faults.back().trials) {
     // "pause" and "pause.other" name the first scenario that begins so.
     if (name.find('.') == std::string::npos || (one.name + ".").starts_with(name + ".")) {
+      if (!has_display_names) return one.scenario;
       const UserText& title = campaign.faults.back().fault.title;
       Json scenario = one.scenario;
       if (!title.empty())

@@ -44,7 +44,8 @@ void add_present_settings(const std::vector<std::string>& sets, const std::vecto
 void add_former_plan(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
 
 /// Returns the scenario for "members.json#halves" or "cluster#crash.oldest&nodes=9". Nothing for any other
-/// path, and if such a file exists. Throws BadInput.
-std::optional<Json> named_scenario(const std::string& path);
+/// path, and if such a file exists. Throws BadInput. Display names are for pictures: the title of its fault,
+/// and "Kubernetes".
+std::optional<Json> named_scenario(const std::string& path, bool has_display_names = false);
 
 }  // namespace netsplit::advice

@@ -99,6 +99,10 @@ defmodule Netsplit.Server do
     serve(server, %{}, "")
   end
 
+  defp badge_entry({key, value}), do: %{key => value}
+  defp badge_entry(part) when is_list(part) or is_map(part), do: Map.new(part)
+  defp badge_entry(name), do: hyphens(name)
+
   defp declaration(%{declared: d} = server) do
     with_fields = &Map.update(Map.new(&1), :fields, [], fn fields -> schema(fields) end)
 
@@ -112,7 +116,7 @@ defmodule Netsplit.Server do
       fields: schema(d.fields),
       messages: Enum.map(d.messages, &hyphens/1),
       timers: Enum.map(d.timers, &hyphens/1),
-      badge: Enum.map(d.badge, &if(is_list(&1), do: Map.new(&1), else: hyphens(&1))),
+      badge: Enum.map(List.wrap(d.badge), &badge_entry/1),
       marks:
         named(d.marks, fn mark ->
           with_fields.(mark)

@@ -303,7 +303,8 @@ def _declaration(kind: type[Node] | type[Strategy]) -> Json:
         raise ValueError("rename invariant to invariants")
     declared.update(messages=handlers("on_"), timers=handlers("timer_"), provides=kind.provides, uses=kind.uses)
     declared.update(fields=_hyphen_keys(_entries(kind, "fields")))
-    declared.update(badge=[_hyphens(entry) if isinstance(entry, str) else entry for entry in kind.badge])
+    badge = [kind.badge] if kind.badge and isinstance(kind.badge, (str, dict)) else kind.badge
+    declared.update(badge=[_hyphens(entry) if isinstance(entry, str) else entry for entry in badge])
     declared.update(marks=_hyphen_keys(kind.marks), commands={name: {} for name in handlers("do_")} | _hyphen_keys(kind.commands))
     declared.update(invariants=_hyphen_keys(kind.invariants))
     return {**declared, "ordered-channels": True} if getattr(kind, "ordered_channels", False) is True else declared

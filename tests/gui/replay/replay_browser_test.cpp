@@ -69,7 +69,7 @@ TEST_CASE("all else that a replay has of its run is behind one button") {
   settle();
   CHECK(playhead() > 30'000'000);
   CHECK(playhead() < 40'000'000);
-  CHECK(shown_text("#acting").find("{a,b} | {c,d,e}") != std::string::npos);
+  CHECK(shown_text("#acting").find("separates a and b from c, d and e") != std::string::npos);
   browser().script("document.querySelector('#expected li:last-child button').click()");
   settle();
   // When `goes` was decided.

@@ -234,7 +234,8 @@ TEST_CASE(
   CHECK(playhead_after(35'000'000) > 39'000'000);
   CHECK(shown_text("#happened").find("cut: ") != std::string::npos);
   browser().click("#play");
-  CHECK(wait_until([] { return shown_text("#voice").find("{a,b} | {c,d,e}") != std::string::npos; }));
+  CHECK(wait_until(
+      [] { return shown_text("#voice").find("separates a and b from c, d and e") != std::string::npos; }));
   browser().prefer("prefers-reduced-motion", "");
   check_alone(page);
 }
@@ -261,7 +262,7 @@ TEST_CASE("a page compares its replicas, and a key opens the badge of one node, 
   browser().open(page.url() + "#lang=es");
   browser().script(kCollectWords);
   go_to(70);
-  CHECK(browser().script("return String(window.written.has('los 5 son iguales'))") == "true");
+  CHECK(shown_text("#caption") == "Las 5 copias son iguales.");
   browser().type("#map", "\ue015\ue015");
   CHECK(wait_until([] {
     return shown_text("#voice").find("b — lista: té (nuevo), leche; dinero: 30, antes 70") !=
@@ -357,14 +358,22 @@ TEST_CASE("on a phone nodes of a crowd can be told apart") {
   check_alone(page);
 }
 
-TEST_CASE("a page names the messages that are on their way, in both languages") {
+TEST_CASE("a page shows routine messages on demand, and names them in both languages") {
   const Page page("netsplits/two-halves.json");
   browser().open(page.url() + "#t=42");
+  CHECK(shown_text("#kinds").empty());
+  const auto show_routine = [] {
+    browser().script(
+        "const box = document.getElementById('routine'); if (!box.checked) box.click(); return ''");
+    settle();
+  };
+  show_routine();
   const std::string english = shown_text("#kinds");
   CHECK(english.find("append") != std::string::npos);
   CHECK(std::stoi(browser().script(
             "return String(document.querySelectorAll('#map-legend li:not(.of-bar) > canvas').length)")) <= 6);
   browser().open(page.url() + "#t=42&lang=es");
+  show_routine();
   const std::string spanish = shown_text("#kinds");
   CHECK((!spanish.empty() && spanish != english));
   go_to(0);

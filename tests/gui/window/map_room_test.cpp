@@ -31,6 +31,7 @@ std::set<std::uint16_t> named(const MapLegend& legend) {
 
 TEST_CASE("the foot of a map has at most six entries, and counts the messages that it does not name") {
   OpenWindow w("scenarios/arena/2-2-1.json");
+  w.desk.set_shows_routine(true);
   REQUIRE((w.settle() && go_to(w, 55)));
   for (const bool projector : {false, true}) {
     w.desk.set_projector(projector);

@@ -1,7 +1,9 @@
 // The window with every scenario there is, and with what is none.
 
 #include <QAction>
+#include <QLineEdit>
 #include <QMenu>
+#include <QScrollArea>
 #include <QXmlStreamReader>
 
 #include <algorithm>
@@ -264,11 +266,21 @@ TEST_CASE("each kind of slide is written in each of its formats") {
     const qsizetype pages = written(".pdf").count("/MediaBox");
     CHECK(QImage::fromData(written(".png")).size() == QSize(1600, 900 * static_cast<int>(pages)));
     if (kind.content == SlideKind::Content::stops)
-      CHECK(pages == std::ssize(w.desk.blueprint()->scenario.bookmarks));
+      CHECK(pages ==
+            std::ssize(w.desk.blueprint()->scenario.bookmarks) + std::ssize(w.desk.lesson()->answers));
   }
   show_sequence(w.desk, w.window);
   REQUIRE(w.settle());
   CHECK(w.window.findChild<QWidget*>(QStringLiteral("sequence-window")) != nullptr);
+  auto* const period = w.window.findChild<QLineEdit*>(QStringLiteral("sequence-period"));
+  const auto diagram = [&] {
+    return period->window()->findChild<QScrollArea*>()->widget()->grab().toImage();
+  };
+  const QImage before = diagram();
+  period->setText(QStringLiteral("1s..2s"));
+  Q_EMIT period->returnPressed();
+  REQUIRE(w.settle());
+  CHECK(diagram() != before);
 }
 
 TEST_CASE("a selected node's fields are shown with what the last event changed") {

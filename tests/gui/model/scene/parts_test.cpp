@@ -7,6 +7,10 @@
 #include <regex>
 #include <set>
 
+#include "gui/model/playback/run_comparison.hpp"
+#include "gui/model/slides/scene_slides.hpp"
+#include "sim/node/loaded_programs.hpp"
+#include "sim/programs/load.hpp"
 #include "sim/story/inspect.hpp"
 #include "tests/gui/model/scene/shown.hpp"
 #include "tests/support/catch.hpp"
@@ -67,12 +71,65 @@ TEST_CASE("the tray holds the accounts of a crashed node until they start again"
 
 TEST_CASE("a client shows no response time during an outage") {
   Shown run(
-      R"({"length": "50s", "nodes": {"users": {"stack": [{"load": {"rate": "20/s"}}]}, "web": {"stack": [{"server": {"service": "1ms"}}]}},
+      R"({"length": "50s", "nodes": {"users": {"stack": [{"load": {"targets": "web", "rate": "20/s"}}]}, "web": {"stack": [{"server": {"service": "1ms"}}]}},
     "timeline": [{"at": "10s", "crash": "web"}]})");
   CHECK(run.count("response", 9s) == 1);
   CHECK(run.count("response", 40s) == 0);
   CHECK(run.count("no answer for", 40s) == 1);
   CHECK(run.count("30 s", 40s) == 1);
+}
+
+TEST_CASE("the times of a run with an outage are no improvement") {
+  const auto outcome = [](const char* steps) {
+    return netsplit::gui::outcome_of(
+        blueprint_from(fmt::format(R"({{"length": "30s", "timeline": [{}], "nodes": {{
+      "users": {{"stack": [{{"load": {{"targets": "web", "rate": "11/s", "patience": "10s"}}}}]}}, "web": {{"stack": [{{"server": {{"service": "100ms"}}}}]}}}}}})",
+                                   steps)));
+  };
+  std::size_t times = 0;
+  for (const auto& delta :
+       deltas(outcome(R"({"at": "1s", "crash": "web"})"), outcome(""), netsplit::Language::english))
+    if (delta.name.find("p99") != std::string::npos) {
+      ++times;
+      CHECK(delta.better == 0);
+    }
+  CHECK(times > 0);
+}
+
+TEST_CASE("a lesson has no set notation, and its slides have a page for each answer") {
+  Shown run("netsplits/two-halves");
+  const auto blueprint = run.player.recording().blueprint;
+  const auto explainer = netsplit::gui::lesson_explainer(blueprint);
+  netsplit::gui::play_despite_failure(*explainer);
+  const auto lesson = make_lesson(run.player.recording(), *explainer);
+  for (const auto& line : lesson.lines) CHECK(line.says.en.find('{') == std::string::npos);
+  std::size_t answers = 0;
+  for (const Shapes& page : stop_slides(run.player, lesson, netsplit::Language::english).pages)
+    for (const Shape& shape : page) answers += shape.text.en.starts_with("Answer:") ? 1 : 0;
+  CHECK(answers > 0);
+  CHECK(answers == lesson.answers.size());
+}
+
+TEST_CASE("a time axis fits early stops") {
+  netsplit::Bookmark stop;
+  stop.at = 5s;
+  CHECK(netsplit::gui::axis_end({stop}, kStart + 10min) == kStart + 15s);
+  CHECK(netsplit::gui::axis_end({stop}, kStart + 20s) == kStart + 20s);
+  CHECK(netsplit::gui::axis_end({}, kStart + 20s) == kStart + 20s);
+}
+
+TEST_CASE("a program declares cells and timers") {
+  const std::string file = netsplit::tests::source_dir() + "/tests/data/scenes/diary.py";
+  netsplit::programs::load_programs({netsplit::programs::command_for(file)}, {});
+  Shown run(R"({"length": "10s", "nodes": {"n": {"names": "a, b", "stack": ["diary"]}}})");
+  netsplit::set_loaded_programs({});
+  const auto cells = run.player.at(kStart + 4500ms).state_badges.at(0).lines.at(0).entries;
+  REQUIRE(cells.size() == 2);
+  CHECK(cells[0].look == netsplit::gui::BadgeItem::Look::settled);
+  CHECK(cells[1].look == netsplit::gui::BadgeItem::Look::unsettled);
+  CHECK(cells[1].colour == 2);
+  CHECK(run.count("2 tea", 4500ms) == 2);
+  CHECK(run.count("1.5 s", 4500ms) == 2);
 }
 
 /// A fault lasts from 12 s to 22 s.
@@ -91,7 +148,7 @@ std::string drawn_system(std::size_t kind, std::mt19937& random) {
           count),
       fmt::format(R"("n": {{"count": {}, "stack": ["tsae"]}})", count),
       fmt::format(
-          R"("n": {{"count": {}, "stack": ["phi-accrual", "membership", "split-brain", "replicated-data", "singleton", "sharding", "bank"]}},
+          R"("n": {{"count": {}, "stack": ["phi-accrual", "membership", "split-brain", "replicated-data", "singleton", "sharding", "journal", "bank"]}}, "db": {{"stack": ["journal-store"]}},
         "app": {{"stack": [{{"bank-client": {{"begin": "6s"}}}}]}})",
           count)};
   const char* const fault = random() % 2 == 0 ? R"("crash": "n2")" : R"("split": "n1 | rest")";
@@ -142,16 +199,23 @@ std::size_t compare_figures(const std::string& caption, const netsplit::Simulati
   expect(R"(^(\d+) requests wait at)", [&] { return sum_of(long_queues); });
   expect(R"(wait at (\d+) nodes)", [&] { return long_queues.size(); });
   expect(R"((\d+) messages? (wait|back))", [&] { return sum_of(values_of(run, "sharding.kept")); });
-  expect(R"(its last (\d+) have)",
-         [&] { return logs.front() - *std::max_element(logs.begin() + 1, logs.end()); });
+  // A replica that is down has no fields.
+  if (logs.size() > 1)
+    expect(R"(its last (\d+) have)",
+           [&] { return logs.front() - *std::max_element(logs.begin() + 1, logs.end()); });
   expect(R"(The (\d+) copies)", [&] { return digests.size(); });
   expect(R"((\d+) different states)", [&] { return std::set(digests.begin(), digests.end()).size(); });
+  expect(R"((\d+) requests? did not succeed)", [&] {
+    std::int64_t failed = 0;
+    run.judge().measured().operations().for_each([&](const netsplit::Operation& o) {
+      failed += !o.acknowledged() && o.ended > run.now() - 5s && o.ended <= run.now() ? 1 : 0;
+    });
+    return failed;
+  });
   const std::uint32_t members = run.blueprint().scenario.groups.front().count;
   expect(R"(votes? of (\d+))", [&] { return members; });
-  expect(R"(separates n1 from (\d+) nodes)", [&] {
-    return run.blueprint().scenario.groups.size() == 3 ? run.blueprint().scenario.node_count() - 1
-                                                       : members - 1;
-  });
+  expect(R"(separates n1 from (\d+) nodes)",
+         [&] { return !queues.empty() ? run.blueprint().scenario.node_count() - 1 : members - 1; });
   expect(R"(n1 has no leader: (\d+) vote)", [] { return 1; });
   return compared;
 }
