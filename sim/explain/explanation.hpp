@@ -45,6 +45,8 @@ struct ExplanationLine {
   bool is_minor = false;
   /// For a step: its number, from 1.
   std::size_t number = 0;
+  /// It is about the best remedy, which a front end may lay out itself.
+  bool is_remedy = false;
 };
 
 /// One of at most five events that lead from the cause to the subject.
@@ -94,6 +96,8 @@ struct Remedy {
   UserText price{};
   /// It holds, but data is lost or a guarantee is violated.
   bool does_harm = false;
+  /// "With server.workers = 4", for readers without a command line.
+  UserText change{};
 };
 
 struct Explanation {

@@ -214,6 +214,10 @@ bool RemedySearch::describe_change(const Ladder& ladder) {
     for (const ParameterChange& one : attempt_.changes)
       for (std::string& set : sets_of(one, blueprint)) attempt_.remedy.sets.push_back(std::move(set));
     attempt_.remedy.says = say(kWithSetting, set_flags(attempt_.remedy));
+    UserText values;
+    for (const ParameterChange& one : attempt_.changes)
+      values = joined(values, ", ", both(one.setting + " = " + one.value));
+    attempt_.remedy.change = say(kWithSetting, values);
     return true;
   }
   const Lever& lever = *ladder.lever;
@@ -245,6 +249,7 @@ bool RemedySearch::describe_change(const Ladder& ladder) {
     keys = fmt::format(R"("degrade":{},"bandwidth":"{}")",
                        json_quoted(names(lever.nodes) + " -> " + names(lever.peers)), attempt_.remedy.value);
   }
+  attempt_.remedy.change = attempt_.remedy.says;
   const std::string step = fmt::format(R"({{"at":"0s",{}}})", keys);
   attempt_.remedy.sets = {blueprint.scenario.timeline.empty() ? fmt::format("/timeline=[{}]", step)
                                                               : "/timeline/-=" + step};

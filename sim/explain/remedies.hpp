@@ -108,6 +108,9 @@ class RemedySearch {
 /// The flags of a remedy, as a shell needs them.
 std::string set_flags(const Remedy& remedy);
 
+/// Says what gets worse, and what was not tested. Requires a remedy that holds.
+UserText price_text(const Remedy& remedy);
+
 /// Adds the sentences for the answer's remedies, or says that there is none.
 void add_remedy_lines(Explanation& answer);
 

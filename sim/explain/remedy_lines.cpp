@@ -33,6 +33,10 @@ std::string set_flags(const Remedy& remedy) {
   return flags;
 }
 
+UserText price_text(const Remedy& remedy) {
+  return remedy.price.empty() ? say(kNoPrice) : joined(remedy.price, " ", say(kOnlyThisScenario));
+}
+
 void add_remedy_lines(Explanation& answer) {
   using Kind = ExplanationLine::Kind;
   const bool has_one = std::ranges::any_of(answer.remedies, &Remedy::holds);
@@ -48,12 +52,12 @@ void add_remedy_lines(Explanation& answer) {
     // A new step of the timeline is too long for a sentence, and must not be wrapped.
     if (remedy.holds && adds_a_step(remedy.sets.front()))
       answer.lines.push_back({Kind::status, both("  " + set_flags(remedy))});
-    if (is_best)
-      answer.lines.push_back({Kind::text, remedy.price.empty()
-                                              ? say(kNoPrice)
-                                              : joined(remedy.price, " ", say(kOnlyThisScenario))});
+    if (is_best) answer.lines.push_back({Kind::text, price_text(remedy)});
     else if (!remedy.price.empty()) answer.lines.push_back({Kind::text, remedy.price});
-    for (std::size_t i = first; i < answer.lines.size(); ++i) answer.lines[i].is_minor = !is_best;
+    for (std::size_t i = first; i < answer.lines.size(); ++i) {
+      answer.lines[i].is_minor = !is_best;
+      answer.lines[i].is_remedy = is_best;
+    }
   }
 }
 
