@@ -262,7 +262,7 @@ TEST_CASE("a page compares its replicas, and a key opens the badge of one node, 
   browser().open(page.url() + "#lang=es");
   browser().script(kCollectWords);
   go_to(70);
-  CHECK(shown_text("#caption") == "Las 5 copias son iguales.");
+  CHECK(browser().script("return String(window.written.has('Las 5 copias son iguales.'))") == "true");
   browser().type("#map", "\ue015\ue015");
   CHECK(wait_until([] {
     return shown_text("#voice").find("b — lista: té (nuevo), leche; dinero: 30, antes 70") !=

@@ -232,8 +232,8 @@ TEST_CASE("generated systems have no overlap, no clipped text, and captions with
       const auto moment = run.player.at(kStart + time);
       const std::string caption = run.scene.value().caption(moment).says.en;
       CAPTURE(time.count(), caption);
-      CHECK(flaws_of(run.scene.value(), moment) == Strings{});
-      CHECK(netsplit::gui::tests::clipped_in(run.scene.value().shapes(moment)) == Strings{});
+      CHECK(flaws_of(run.scene.value(), moment).empty());
+      CHECK(netsplit::gui::tests::clipped_in(run.scene.value().shapes(moment)).empty());
       compared += compare_figures(caption, run.player.simulation());
     }
   }
