@@ -299,6 +299,8 @@ void Desk::go_to(std::uint32_t entry) {
 
 void Desk::step(int by) {
   if (!recording_) return;
+  if (is_lesson_ && !explanation_.steps.empty())
+    return go_to_answer_step(explanation_.step ? *explanation_.step + static_cast<std::size_t>(by) : 0);
   const std::uint64_t here = place_.event ? *place_.event : moment_ ? moment_->event : 0;
   const std::uint64_t back = std::min<std::uint64_t>(here, static_cast<std::uint64_t>(std::max(-by, 0)));
   const std::uint64_t there =
@@ -380,6 +382,14 @@ void Desk::show(ShownExplanation explanation) {
   highlight(explanation_.entries);
 }
 
+void Desk::go_to_answer_step(std::size_t step) {
+  if (step >= explanation_.steps.size()) return;
+  explanation_.step = step;
+  play(false);
+  seek(explanation_.steps[step].time);
+  Q_EMIT changed(Change::selection);
+}
+
 void Desk::forget_explanation() {
   if (explanation_.progress) engine_.work_on(nullptr);
   explanation_ = {};
@@ -389,6 +399,7 @@ void Desk::heard_trial() {
   if (!explanation_.progress) return;
   ask([this, question = question_](Player& player) { return question(engine_.explainer(), player); },
       [this](ShownExplanation explanation) {
+        if (explanation_.step < explanation.steps.size()) explanation.step = explanation_.step;
         // Somebody may have left it meanwhile.
         if (explanation_.progress) show(std::move(explanation));
       });

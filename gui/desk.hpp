@@ -200,6 +200,10 @@ class Desk : public QObject {
   /// The last answer; empty if nothing was asked, or nothing tells. One that is not certain yet is followed
   /// by a better one, with Change::selection too.
   const ShownExplanation& explanation() const { return explanation_; }
+  /// The step of the answer that the scene shows.
+  std::optional<std::size_t> answer_step() const { return explanation_.step; }
+  /// Moves the playhead to a step of the answer. Does nothing if there is no such step.
+  void go_to_answer_step(std::size_t step);
   /// What is selected stays so.
   void leave_explanation();
   void set_language(Language language);

@@ -57,8 +57,9 @@ void MainWindow::connect_builder() {
           [this](const QString& path) { open_results(path.toStdString()); });
   connect(&builder_->bench(), &builder::Workbench::explained, this, [this](const Explanation* answer) {
     show_view(View::lesson);
-    if (answer != nullptr) desk_.show({*answer});
-    else ask_why();
+    if (answer == nullptr) return ask_why();
+    desk_.show({*answer});
+    desk_.go_to_answer_step(0);
   });
   connect(&start_->ways(), &WaysIn::new_scenario_asked, this, [this] { begin_scenario(); });
   connect(&start_->ways(), &WaysIn::describe_cluster_asked, this, [this] {

@@ -2,6 +2,7 @@
 
 #include <QRegularExpression>
 
+#include "gui/model/builder/result_explainer.hpp"
 #include "sim/base/name_marks.hpp"
 
 namespace netsplit::gui {
@@ -20,12 +21,19 @@ namespace {
 /// A line as a row of the table of events or of differences. Empty for other lines.
 QString row_markup(const ExplanationLine& line, const Desk& desk) {
   const QString text = markup_of(line.text, desk);
-  const QString number =
-      line.number == 0 ? QString() : QStringLiteral("<b>%1</b>&nbsp;&nbsp;").arg(line.number);
+  if (line.kind == ExplanationLine::Kind::step)
+    return QStringLiteral(
+               "<tr bgcolor=\"%1\"><td style=\"padding:5px; color:%2\"><b>%3</b></td><td width=\"100%\" style=\"padding:5px\">"
+               "<a href=\"step:%3\" style=\"text-decoration:none; color:%4\"><span style=\"color:%2\">%5</span><br>%6</a></td></tr>")
+        .arg(desk.theme()
+                 .colour(desk.answer_step() == line.number - 1 ? Paint::accent_soft : Paint::surface)
+                 .name(),
+             desk.theme().colour(Paint::accent).name(), QString::number(line.number),
+             desk.theme().text().name(), markup_of(line.when, desk), text);
   if (!line.when.empty() || line.kind == ExplanationLine::Kind::remark)
     return QStringLiteral(
                "<tr><td align=\"right\" style=\"white-space:nowrap; color:%1\">%2&nbsp;</td><td>%3</td></tr>")
-        .arg(desk.theme().dim_text().name(), number + markup_of(line.when, desk), text);
+        .arg(desk.theme().dim_text().name(), markup_of(line.when, desk), text);
   if (line.cells.empty()) return {};
   return QStringLiteral("<tr><td>%1</td><td align=\"right\">%2</td><td align=\"right\">%3</td></tr>")
       .arg(text, markup_of(line.cells[0], desk), markup_of(line.cells[1], desk));
@@ -51,6 +59,8 @@ QString markup_of(const Explanation& explanation, const Desk& desk) {
     const bool is_bold = line.kind == Kind::heading || line.kind == Kind::finding ||
                          line.kind == Kind::title || line.kind == Kind::details;
     html += (is_bold ? bold : plain).arg(markup_of(line.text, desk));
+    if (line.is_remedy && line.kind == Kind::text && builder::confirmed_remedy(explanation) != nullptr)
+      html += bold.arg(QStringLiteral("<a href=\"remedy:\">%1</a>").arg(desk.text(kShowBothRuns)));
   }
   end_table();
   if (explanation.progress)
@@ -58,6 +68,19 @@ QString markup_of(const Explanation& explanation, const Desk& desk) {
                 .arg(desk.theme().dim_text().name(),
                      desk.text(kBeingTried, static_cast<int>(*explanation.progress * 100)).toHtmlEscaped());
   return html;
+}
+
+bool follow_answer_link(const QUrl& link, Desk& desk) {
+  if (link.scheme() == QLatin1String("step")) {
+    desk.go_to_answer_step(link.path().toULong() - 1);
+    return true;
+  }
+  const Remedy* const remedy = builder::confirmed_remedy(desk.explanation());
+  if (link.scheme() != QLatin1String("remedy") || remedy == nullptr) return false;
+  Overrides overrides = desk.draft().overrides();
+  overrides.sets.insert(overrides.sets.end(), remedy->sets.begin(), remedy->sets.end());
+  desk.compare_with(overrides, false);
+  return true;
 }
 
 }  // namespace netsplit::gui

@@ -2,6 +2,7 @@
 // Sentences as rich text, with the names of nodes set off.
 
 #include <QString>
+#include <QUrl>
 
 #include "gui/desk.hpp"
 
@@ -11,5 +12,7 @@ namespace netsplit::gui {
 QString markup_of(const UserText& sentence, const Desk& desk);
 /// What is explained, and the reasons as a numbered list.
 QString markup_of(const Explanation& explanation, const Desk& desk);
+/// Goes to a step of that markup, or shows its remedy. Returns false for any other link.
+bool follow_answer_link(const QUrl& link, Desk& desk);
 
 }  // namespace netsplit::gui

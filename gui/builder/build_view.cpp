@@ -13,6 +13,7 @@
 #include "gui/builder/system_panel.hpp"
 #include "gui/icon_painter.hpp"
 #include "gui/model/builder/expectations.hpp"
+#include "gui/model/builder/tools.hpp"
 #include "gui/model/catalogue/studies.hpp"
 #include "gui/step_dialog.hpp"
 #include "sim/scenario/verbs.hpp"
@@ -21,26 +22,10 @@
 namespace netsplit::gui::builder {
 namespace {
 
-struct BuildTool {
-  std::string_view verb;
-  Icon icon;
-  Text title;
-};
-constexpr BuildTool kBuildTools[] = {{kSelectTool, Icon::menu, {"Settings", "Ajustes"}},
-                                     {"split", Icon::cut, {"Cut", "Cortar"}},
-                                     {"crash", Icon::crash, {"Crash", "Caída"}},
-                                     {"pause", Icon::pause, {"Pause", "Pausa"}},
-                                     {"slow", Icon::slow, {"Slow down", "Ralentizar"}},
-                                     {"degrade", Icon::loss, {"Lose messages", "Pérdidas"}}};
-/// The other verbs that need nothing but nodes.
-constexpr std::string_view kBuildMoreVerbs[] = {"cut",     "reset", "hold", "skew",    "move", "churn",
-                                                "weather", "leave", "join", "restart", "heal"};
-
 /// In a narrower view, the tools show only their icons. Unit: pixels.
 constexpr int kBuildNarrow = 1280;
 
 constexpr Text kBuildMore{"More", "Más"};
-constexpr Text kBuildOneLink{"One link", "Un enlace"};
 constexpr Text kBuildPlay{"Play or pause", "Reproducir o pausar"};
 constexpr Text kBuildEdit{"Edit fault", "Editar fallo"};
 constexpr Text kBuildWhy{"Why?", "¿Por qué?"};
@@ -48,11 +33,6 @@ constexpr Text kBuildMet{"{0} of {1} {1:expectation|expectations} met", "expecta
 constexpr Text kBuildCheck{"Set the nodes and zones of your cluster on the left.",
                            "Indique a la izquierda los nodos y las zonas de su clúster."};
 constexpr Text kBuildCheckNow{"Check my cluster", "Comprobar mi clúster"};
-
-/// The verb "cut" needs another name, because the tool Cut is the verb "split".
-UserText more_tool_title(std::string_view verb) {
-  return verb == "cut" ? say(kBuildOneLink) : both(std::string(verb));
-}
 
 QBoxLayout* build_box(QWidget* widget, const char* part, QBoxLayout::Direction direction) {
   widget->setProperty("part", QString::fromUtf8(part));

@@ -6,13 +6,11 @@
 #include <string_view>
 
 #include "gui/builder/workbench.hpp"
+#include "gui/model/builder/tools.hpp"
 #include "gui/pane.hpp"
 #include "gui/panes/map_scene.hpp"
 
 namespace netsplit::gui::builder {
-
-/// The tool whose click opens settings. Its lines cut the network, as those of "split" do.
-inline constexpr std::string_view kSelectTool = "select";
 
 class FaultCanvas final : public Pane {
  public:

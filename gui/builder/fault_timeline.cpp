@@ -8,20 +8,14 @@
 #include <utility>
 
 #include "gui/builder/controls.hpp"
-#include "gui/model/builder/tiers.hpp"
 #include "gui/step_dialog.hpp"
-#include "sim/report/numbers/numbers.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui::builder {
 namespace {
 
-constexpr Text kLineIfEnds{"if it ends here", "si acaba aquí"};
 constexpr Text kLinePeriod{"from {} · lasts {}", "desde {} · dura {}"};
 constexpr Text kLineOpen{"from {}", "desde {}"};
-constexpr Text kLineKeys{
-    "Arrows move the fault · Shift and arrows resize it · Enter edits it · Delete removes it",
-    "Flechas: mover el fallo · Mayús y flechas: duración · Intro: editar · Supr: quitar"};
 /// Unit: pixels.
 constexpr int kLineLeft = 132, kLineRight = 28, kLineTop = 10, kLineRow = 29, kLineBar = 23, kLineAxis = 20,
               kLineGrip = 8;
@@ -48,24 +42,12 @@ void FaultTimeline::fill() {
   const Blueprint& blueprint = *bench_.blueprint();
   const auto run = desk().recording();
   tracks_ = step_tracks(blueprint, run.get());
-  tracks_.push_back({say(kLineIfEnds)});
-  for (const EndingSpan& span : bench_.spans())
-    tracks_.back().bars.push_back({span.period, span.ending.brief, span.ending.tone});
-  if (run) {
-    const NodeSet nodes = main_tier(bench_.tree(), blueprint.scenario).nodes;
-    for (const NodeSet& side : unseparated_sets(nodes, blueprint))
-      tracks_.push_back(running_track(side, *run));
-  }
-  std::size_t rows = tracks_.size();
-  if (const auto lesson = desk().lesson())
-    for (auto condition = lesson->conditions.rbegin(); condition != lesson->conditions.rend(); ++condition)
-      tracks_.push_back(condition_track(*condition));
-  if (const auto lesson = desk().lesson(); lesson && lesson->numbers && lesson->numbers->total.sent > 0) {
-    tracks_.push_back(requests_track(*lesson->numbers));
-    rows = tracks_.size();
-  }
-  tracks_.resize(std::clamp(rows, kLineRows, kLineMostRows));
-  setAccessibleName(desk().text(kLineKeys));
+  tracks_.push_back(endings_track(bench_.spans()));
+  if (run)
+    for (Track& track : effect_tracks(bench_.tree(), *run, desk().lesson().get()))
+      tracks_.push_back(std::move(track));
+  tracks_.resize(std::clamp(tracks_.size(), kLineRows, kLineMostRows));
+  setAccessibleName(desk().text(kHandleKeys));
   update();
 }
 
@@ -82,12 +64,7 @@ SimTime FaultTimeline::time_at(double x) const {
   return kStart + grain() * std::llround(share * static_cast<double>(grains));
 }
 
-Duration FaultTimeline::grain() const {
-  constexpr int kFewestSteps = 20;
-  Duration step = std::chrono::seconds{1};
-  while (step > Duration{1} && step * kFewestSteps > bench_.blueprint()->scenario.length) step /= 10;
-  return step;
-}
+Duration FaultTimeline::grain() const { return grain_of(*bench_.blueprint()); }
 
 Period FaultTimeline::period_of(FaultId step) const {
   if (drag_ && drag_->step == step) return drag_->now;
@@ -128,7 +105,7 @@ void FaultTimeline::draw_axis(QPainter& painter) const {
                Qt::AlignHCenter);
   }
   if (hasFocus())
-    draw_words(painter, QRectF(0, foot + kLineAxis - 2, width(), kLineAxis), desk().text(kLineKeys),
+    draw_words(painter, QRectF(0, foot + kLineAxis - 2, width(), kLineAxis), desk().text(kHandleKeys),
                theme.colour(Paint::accent), Qt::AlignHCenter);
 }
 
@@ -199,20 +176,6 @@ std::optional<FaultTimeline::Drag> FaultTimeline::grip_at(QPointF point) const {
   return {};
 }
 
-Period FaultTimeline::moved(Period period, Grip grip, Duration by) const {
-  if (by == Duration{0}) return period;
-  const SimTime last = bench_.blueprint()->end(), end = std::min(period.end, last);
-  const auto rounded = [this](SimTime time) { return time - (time - kStart) % grain(); };
-  if (grip == Grip::end)
-    return {period.begin, end + by >= last ? kForever
-                                           : period.begin + std::max(grain(), (end + by - period.begin) /
-                                                                                  grain() * grain())};
-  const SimTime begin =
-      std::max(kStart, rounded(std::min(period.begin + by, (grip == Grip::begin ? end : last) - grain())));
-  if (period.end == kForever) return {begin};
-  return {begin, grip == Grip::begin ? rounded(period.end) : period.end + (begin - period.begin)};
-}
-
 void FaultTimeline::commit(Period before, Period after) {
   if (before == after) return;
   // A fault that was in the picture stays in it.
@@ -233,7 +196,7 @@ void FaultTimeline::mousePressEvent(QMouseEvent* event) {
 
 void FaultTimeline::mouseMoveEvent(QMouseEvent* event) {
   const SimTime time = time_at(event->position().x());
-  if (drag_) drag_->now = moved(drag_->before, drag_->grip, time - time_at(drag_->from));
+  if (drag_) drag_->now = moved(drag_->before, drag_->grip, time - time_at(drag_->from), *bench_.blueprint());
   else if (event->buttons().testFlag(Qt::LeftButton)) desk().seek(time);
   const auto under = drag_ ? drag_ : grip_at(event->position());
   setCursor(!under ? Qt::ArrowCursor : under->grip == Grip::body ? Qt::OpenHandCursor : Qt::SizeHorCursor);
@@ -257,8 +220,8 @@ void FaultTimeline::keyPressEvent(QKeyEvent* event) {
   const Grip grip = event->modifiers().testFlag(Qt::ShiftModifier) ? Grip::end : Grip::body;
   const Period period = period_of(step);
   switch (event->key()) {
-    case Qt::Key_Left: return commit(period, moved(period, grip, -grain()));
-    case Qt::Key_Right: return commit(period, moved(period, grip, grain()));
+    case Qt::Key_Left: return commit(period, moved(period, grip, -grain(), *bench_.blueprint()));
+    case Qt::Key_Right: return commit(period, moved(period, grip, grain(), *bench_.blueprint()));
     case Qt::Key_Up: return bench_.select_fault(FaultId{(step.value + steps - 1) % steps});
     case Qt::Key_Down: return bench_.select_fault(FaultId{(step.value + 1) % steps});
     case Qt::Key_Return:

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "gui/builder/workbench.hpp"
+#include "gui/model/builder/tools.hpp"
 #include "gui/model/builder/tracks.hpp"
 #include "gui/pane.hpp"
 
@@ -28,7 +29,6 @@ class FaultTimeline final : public Pane {
   void keyPressEvent(QKeyEvent* event) override;
 
  private:
-  enum class Grip : std::uint8_t { begin, body, end };
   struct Drag {
     FaultId step;
     Grip grip = Grip::body;
@@ -37,12 +37,10 @@ class FaultTimeline final : public Pane {
   };
   void fill();
   SimTime time_at(double x) const;
-  /// One second, or less in a short run.
   Duration grain() const;
   Period period_of(FaultId step) const;
   QRectF bar_box(Period period, std::size_t row) const;
   std::optional<Drag> grip_at(QPointF point) const;
-  Period moved(Period period, Grip grip, Duration by) const;
   void commit(Period before, Period after);
   void draw_axis(QPainter& painter) const;
   void draw_selection(QPainter& painter) const;

@@ -34,7 +34,7 @@ SystemPanel::SystemPanel(Workbench& bench)
   column->addLayout(grid);
   column->addWidget(form_);
   column->addStretch(1);
-  for (const Recipe& recipe : recipes()) {
+  for (const Recipe& recipe : starting_points()) {
     auto* tile = new QToolButton;
     tile->setObjectName(QString::fromStdString(fmt::format("recipe:{}", recipe.name)));
     tile->setProperty("part", QStringLiteral("tile"));
@@ -59,7 +59,7 @@ void SystemPanel::refresh() {
   const Scenario& scenario = bench_.blueprint()->scenario;
   heading_->setText(desk.text(kPanelSystem));
   for (std::size_t i = 0; i < tiles_.size(); ++i) {
-    const Recipe& recipe = recipes()[i];
+    const Recipe& recipe = starting_points()[i];
     tiles_[i]->setText(desk.text(recipe.title));
     tiles_[i]->setChecked(scenario.name == recipe.scenario);
     tiles_[i]->setIcon(

@@ -5,20 +5,16 @@
 #include <utility>
 
 #include "gui/model/builder/repair.hpp"
+#include "gui/model/builder/result_explainer.hpp"
+#include "gui/model/builder/tools.hpp"
 #include "gui/model/builder/values.hpp"
 #include "gui/model/edit/action_words.hpp"
 #include "gui/model/edit/setup.hpp"
-#include "sim/hunt/edit/tree.hpp"
-#include "sim/scenario/verbs.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui::builder {
 namespace {
 
-constexpr Text kBenchDropped{
-    "Removed {0} {0:variant, expectation, bookmark or rule|variants, expectations, bookmarks or rules} that no longer {0:fits|fit}.",
-    "Se {0:quitó|quitaron} {0} {0:variante, expectativa, marcador o regla|variantes, expectativas, marcadores o reglas} que ya no {0:encaja|encajan}."};
-constexpr Text kBenchReplaced{"This replaces the earlier fault.", "Este fallo sustituye al anterior."};
 constexpr Text kBenchLeft{"Another window has left unsaved work.", "Otra ventana dejó trabajo sin guardar."};
 constexpr Text kBenchRestore{"Restore it", "Recuperarlo"};
 
@@ -86,12 +82,8 @@ void Workbench::run_others() {
       });
     }
     std::vector<EndingSpan> spans;
-    if (fault != kNoFault && !is_ruled_out(fault, *blueprint)) {
-      const Step& step = blueprint->step(fault);
-      if (step.moment.kind == netsplit::Moment::Kind::at && !step.every &&
-          !find_verb(word_of(step.verb))->undone_by.empty())
-        spans = endings_by_length(tree, *blueprint, fault, blueprint->steps[fault.index()].at, go_on);
-    }
+    if (has_free_length(fault, *blueprint))
+      spans = endings_by_length(tree, *blueprint, fault, blueprint->steps[fault.index()].at, go_on);
     ticket.post([this, spans] {
       spans_ = spans;
       progress_ = Progress::done;
@@ -106,7 +98,7 @@ UserText Workbench::edit(const Edit& change) {
     follow_desk();
     return {};
   }
-  const std::size_t parts = dependent_parts(blueprint_->scenario);
+  const auto before = blueprint_;
   Problems problems;
   UserText remarks;
   try {
@@ -122,8 +114,7 @@ UserText Workbench::edit(const Edit& change) {
   }
   if (problems.has_errors()) return first_reason(problems);
   follow_desk();
-  if (const std::size_t left = dependent_parts(blueprint_->scenario); left < parts)
-    remarks = joined(remarks, " ", say(kBenchDropped, parts - left));
+  remarks = joined(remarks, " ", dropped_notice(before->scenario, blueprint_->scenario));
   if (!remarks.empty()) tell({remarks});
   return {};
 }
@@ -156,12 +147,8 @@ void Workbench::show_last_step() {
 }
 
 void Workbench::draw_fault(std::string_view verb, const NodeSet& nodes) {
-  const std::vector<FaultId> faults = faults_of(*blueprint_);
-  const bool replaces = hunt::is_fault(verb) && !faults.empty();
-  const Period period =
-      replaces ? period_in_place_of(std::ranges::count(faults, fault_) > 0 ? fault_ : faults.front(),
-                                    desk_.now(), *blueprint_)
-               : period_at(desk_.now(), *blueprint_);
+  const bool replaces = replaces_faults(verb, *blueprint_);
+  const Period period = drawn_period(verb, fault_, desk_.now(), *blueprint_);
   const auto before = blueprint_;
   Json step;
   const bool is_done = apply([&](Json& tree) {
@@ -172,7 +159,7 @@ void Workbench::draw_fault(std::string_view verb, const NodeSet& nodes) {
   if (!is_done || blueprint_ == before || blueprint_->steps.empty()) return;
   show_last_step();
   if (!replaces) return;
-  tell({joined(say(kBenchReplaced), " ", notice_.says), deed_words::keep_both, [this, step] {
+  tell({joined(say(kReplacesFault), " ", notice_.says), deed_words::keep_both, [this, step] {
           desk_.undo();
           follow_desk();
           if (apply([&](Json& tree) { add_step(tree, step); })) show_last_step();
@@ -181,10 +168,7 @@ void Workbench::draw_fault(std::string_view verb, const NodeSet& nodes) {
 
 void Workbench::remove_fault() {
   if (fault_ == kNoFault) return;
-  apply([this](Json& tree) {
-    remove_step(tree, fault_);
-    drop_broken(tree, *blueprint_);
-  });
+  apply([this](Json& tree) { drop_step(tree, fault_, *blueprint_); });
 }
 
 void Workbench::offer_left_edits() {
@@ -214,11 +198,14 @@ void Workbench::explain() {
   reason_.start([this, tree = tree_, blueprint = blueprint_](const LatestTask::Ticket& ticket) {
     const GoOn go_on = [&] { return ticket.is_wanted(); };
     try {
-      ticket.post(
-          [this, answer = explain_ending(ending_of(tree, *blueprint, go_on), tree, *blueprint, go_on)] {
-            tell({});
-            Q_EMIT explained(answer ? &*answer : nullptr);
-          });
+      std::optional<Explanation> answer;
+      if (const RunResult result = ending_of(tree, *blueprint, go_on).result; result.has_reason())
+        if (ResultExplainer explainer(result, tree, blueprint); explainer.work(go_on))
+          answer = explainer.explain();
+      ticket.post([this, answer] {
+        tell({});
+        Q_EMIT explained(answer ? &*answer : nullptr);
+      });
     } catch (const std::exception& error) {
       ticket.post([this, text = std::string(error.what())] { tell({.says = both(text), .is_error = true}); });
     }

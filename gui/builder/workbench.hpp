@@ -12,6 +12,7 @@
 #include "gui/model/builder/endings.hpp"
 #include "gui/model/builder/recipes.hpp"
 #include "gui/model/builder/system_form.hpp"
+#include "sim/explain/explanation.hpp"
 
 namespace netsplit::gui::builder {
 

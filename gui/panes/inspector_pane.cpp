@@ -62,6 +62,9 @@ InspectorPane::InspectorPane(Desk& desk)
   tree_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
   tree_->setIndentation(14);
   reasons_->hide();
+  reasons_->setOpenLinks(false);
+  connect(reasons_, &QTextBrowser::anchorClicked, this,
+          [&desk](const QUrl& link) { follow_answer_link(link, desk); });
   // Space plays and pauses wherever the focus is; Enter presses it.
   why_->setAutoDefault(true);
   connect(tree_, &QTreeWidget::itemExpanded, this,

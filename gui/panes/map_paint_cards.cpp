@@ -23,10 +23,7 @@ void MapPainter::draw_cards(const MapGesture& gesture) {
   for (const scenes::Shape& shape : scene_.shapes()) {
     if (!has_tiles && shape.depth >= scenes::Depth::card && !std::exchange(has_messages, true))
       draw_messages();
-    // Outside of the cards, only the signs of faults stay bright.
-    const bool is_reason = shape.node == kNobody ? shape.ink == Paint::harm || shape.fill == Paint::harm ||
-                                                       shape.ink == Paint::surface
-                                                 : reasons_.tells_of(shape.node);
+    const bool is_reason = scene_.cards()->stays_bright(shape) || reasons_.tells_of(shape.node);
     painter_.setOpacity(reasons_.empty() || is_reason ? 1 : kDim);
     shapes.paint(shape);
   }

@@ -25,7 +25,9 @@ class MapPainter {
       : painter_(painter), scene_(scene), desk_(desk), theme_(scene.theme()), scale_(theme_.scale()) {
     // An answer is about the open run.
     if (scene.recording() && scene.is_of_open_run())
-      reasons_ = Reasons(*scene.recording(), desk.highlighted());
+      reasons_ = desk.answer_step()
+                     ? Reasons(*scene.recording(), desk.explanation().steps[*desk.answer_step()])
+                     : Reasons(*scene.recording(), desk.highlighted());
   }
 
   void draw(const MapGesture& gesture);

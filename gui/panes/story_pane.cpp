@@ -167,6 +167,7 @@ QString StoryPane::lines(const Shown& shown) const {
 
 void StoryPane::follow(const QUrl& link) {
   if (link.toString() == kBack) return desk().leave_explanation();
+  if (follow_answer_link(link, desk())) return;
   const Lesson* lesson = desk().lesson().get();
   const std::size_t line = link.toString().toULong();
   if (lesson == nullptr || line >= lesson->lines.size()) return;

@@ -40,9 +40,10 @@ void LayerParameter::widen(const Blueprint& blueprint) {
         blueprint.protocols[i]->name != entry_->protocol->name)
       continue;
     const LayerParameter other(blueprint, layer, name_);
-    const bool is_same = number_ ? other.number() && other.number()->number == number_->number
-                                 : std::ranges::equal(other.alternatives(), alternatives(), {},
-                                                      &ParameterChange::value, &ParameterChange::value);
+    const bool is_same =
+        number_ ? other.number() && other.number()->number == number_->number
+                : std::ranges::equal(other.alternatives(), alternatives(),
+                                     [](const auto& a, const auto& b) { return a.value == b.value; });
     if (is_same) layers_.push_back(layer);
   }
 }

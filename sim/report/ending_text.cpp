@@ -42,7 +42,8 @@ UserText measured_text(const batch::MeasureEntry& entry, std::int64_t number, co
   return {words_of(value, blueprint, Language::english), words_of(value, blueprint, Language::spanish)};
 }
 
-/// The bad state that says most: a full stop, a violation, or else that of the lowest layer.
+}  // namespace
+
 const batch::MeasureEntry* leading_state(const RunEnding& ending) {
   for (const RunEnding::Amount& state : ending.bad_states)
     if (const auto& entry = ending.entry(state);
@@ -50,8 +51,6 @@ const batch::MeasureEntry* leading_state(const RunEnding& ending) {
       return &entry;
   return ending.bad_states.empty() ? nullptr : &ending.entry(ending.bad_states.front());
 }
-
-}  // namespace
 
 UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, const Blueprint& blueprint) {
   const batch::MeasureEntry& entry = ending.entry(amount);

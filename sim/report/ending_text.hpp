@@ -10,6 +10,8 @@ namespace netsplit {
 UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, const Blueprint& blueprint);
 /// "no leader for 1.58 s". If that is only the start of the run, the longest bad state instead. May be empty.
 UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint);
+/// The bad state that says most: a full stop, a violation, or else that of the lowest layer. May be null.
+const batch::MeasureEntry* leading_state(const RunEnding& ending);
 /// "at the end: blocked". Empty without a bad state.
 UserText bad_state_text(const RunEnding& ending);
 /// "3 of 397 requests fail"

@@ -12,11 +12,11 @@
 #include "gui/model/edit/setup.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/explain/explainer.hpp"
 #include "sim/report/ending_text.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/scenario/verbs.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui::builder {
@@ -100,6 +100,7 @@ Ending summed_up(const Simulation& simulation, const Tier& tier) {
   Ending ending = survivors_in(simulation, tier);
   const RunEnding& run = ending.run.emplace(netsplit::ending_of(simulation));
   const Blueprint& blueprint = simulation.blueprint();
+  ending.result = result_of(simulation, blueprint.scenario.expectations.size());
   if (!run.harms.empty()) {
     show_harm(ending, blueprint);
     return ending;
@@ -191,34 +192,6 @@ std::vector<EndingSpan> spans_between(const std::map<SimTime, Ending>& samples, 
   return spans;
 }
 
-/// A condition that is false at the end because of the number that the ending shows. May be empty.
-std::string condition_against(const Ending& ending) {
-  const RunEnding& run = *ending.run;
-  const auto none_of_it = [](const batch::MeasureEntry& entry) {
-    if (entry.type == ValueType::flag) return (entry.better == Better::more ? "" : "not ") + entry.name;
-    return entry.name + " == " + to_text(Quantity{entry.unit, 0});
-  };
-  if (const RunEnding::Amount* const harm = run.worst_harm()) return none_of_it(run.entry(*harm));
-  std::string condition;
-  for (const batch::MeasureEntry& entry : *run.measures)
-    if (ending.failed.value_or(0) > 0 && entry.meaning.is(batch::MeasureKind::failed))
-      condition += (condition.empty() ? "" : " and ") + entry.meaning.subject + ".not-ok == 0";
-  if (!condition.empty()) return condition;
-  if (!run.bad_states.empty()) return none_of_it(run.entry(run.bad_states.front()));
-  if (run.main && !run.main->is_only_start && run.main->value.value_or(0) > 0 &&
-      run.main->declared.kind != MainResult::Kind::spread) {
-    const batch::MeasureEntry& entry = (*run.measures)[run.main->measure];
-    const std::int64_t half = *run.main->value / 2;
-    return entry.name + " <= " +
-           to_text(Quantity{entry.unit,
-                            entry.unit == Unit::duration ? to_three_digits(Duration{half}).count() : half});
-  }
-  const auto has_stopped_node = [](const std::vector<bool>& zone) {
-    return std::ranges::count(zone, false) != 0;
-  };
-  return std::ranges::any_of(ending.running, has_stopped_node) ? "all of all: up" : "";
-}
-
 /// Names the side of a service such as a lease, because that side decides the result.
 UserText side_of_service(const Json& tree, const Blueprint& before, const Parameter& choice,
                          const std::string& alternative) {
@@ -253,28 +226,6 @@ Ending ending_of(const Json& tree, const Blueprint& before, const GoOn& go_on) {
   } catch (const std::exception& error) {
     return {say(kEndNoRun), both(std::string(error.what()))};
   }
-}
-
-std::optional<Explanation> explain_ending(const Ending& ending, Json tree, const Blueprint& before,
-                                          const GoOn& go_on) {
-  const std::string condition = ending.run ? condition_against(ending) : "";
-  if (condition.empty()) return {};
-  const ExpectationIndex index{tree["expect"].push(Json::object().add("finally", condition)).items().size() -
-                               1};
-  Problems problems;
-  const auto blueprint = read_edited(tree, before, problems);
-  if (!blueprint) return {};
-  Explainer explainer(with_marked_names(*blueprint));
-  if (!explainer.work(index, [&](const auto&) { return go_on(); })) return {};
-  Explanation answer = explainer.explain(index);
-  constexpr Text kTested{
-      "To explain this result, netsplit asked why “{}” is false. That is not one of your expectations.",
-      "Para explicar este resultado, netsplit buscó por qué no se cumple «{}». No es una de sus expectativas."};
-  // The scenario itself has no such expectation.
-  answer.subject = WhyChain{};
-  answer.lines.front().text = answer.what = joined(ending.brief, " · ", ending.detail);
-  answer.lines.insert(answer.lines.begin() + 1, {ExplanationLine::Kind::detail, say(kTested, condition)});
-  return answer;
 }
 
 std::vector<Alternative> every_alternative(const Json& tree,
@@ -338,6 +289,13 @@ UserText caveat_of(const std::vector<Alternative>& all, const Json& tree, const 
   const bool are_alike = std::ranges::all_of(
       all, [&](const Alternative& one) { return end_alike(one.ending, all.front().ending); });
   return say(are_alike && !faults_of(blueprint).empty() ? kEndAlike : kEndOneFault);
+}
+
+bool has_free_length(FaultId fault, const Blueprint& blueprint) {
+  if (fault.index() >= blueprint.steps.size() || is_ruled_out(fault, blueprint)) return false;
+  const Step& step = blueprint.step(fault);
+  return step.moment.kind == netsplit::Moment::Kind::at && !step.every &&
+         !find_verb(word_of(step.verb))->undone_by.empty();
 }
 
 std::vector<EndingSpan> endings_by_length(const Json& tree, const Blueprint& blueprint, FaultId fault,

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "gui/model/builder/faults.hpp"
-#include "sim/explain/explanation.hpp"
+#include "gui/model/playback/run_result.hpp"
 #include "sim/pictures/colours.hpp"
 #include "sim/report/measures/run_ending.hpp"
 
@@ -30,13 +30,10 @@ struct Ending {
   std::optional<double> failed{};
   /// Nothing if the scenario cannot run.
   std::optional<RunEnding> run{};
+  RunResult result{};
 };
 /// Runs an edit of `before`. An error of the tree or of a protocol becomes the detail.
 Ending ending_of(const Json& tree, const Blueprint& before, const GoOn& go_on);
-/// Explains the number that the ending shows, as `why` does for an expectation that forbids it. Returns
-/// nothing if the ending shows no such number.
-std::optional<Explanation> explain_ending(const Ending& ending, Json tree, const Blueprint& before,
-                                          const GoOn& go_on);
 
 struct Alternative {
   /// "static-quorum", and "static-quorum 4".
@@ -65,6 +62,8 @@ struct EndingSpan {
 /// two of them by bisection, so it can miss a short span. Failed requests are given as a range.
 std::vector<EndingSpan> endings_by_length(const Json& tree, const Blueprint& blueprint, FaultId fault,
                                           SimTime begin, const GoOn& go_on);
+/// Whether the step happens once, at a fixed time, and can have an end. It may be kNoFault.
+bool has_free_length(FaultId fault, const Blueprint& blueprint);
 
 inline constexpr Text kHistorical{"historical", "histórica"};
 

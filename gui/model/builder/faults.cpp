@@ -116,6 +116,11 @@ void replace_faults(Json& tree, const Blueprint& before, Json step) {
   if (std::ranges::count(tree["timeline"].items(), added) == 0) add_step(tree, added);
 }
 
+void drop_step(Json& tree, FaultId step, const Blueprint& before) {
+  remove_step(tree, step);
+  drop_broken(tree, before);
+}
+
 std::vector<FaultId> written_faults(const Blueprint& blueprint) {
   std::vector<FaultId> faults = faults_of(blueprint);
   // An intruder cannot be switched off: its chance applies to each message.

@@ -40,6 +40,8 @@ UserText fault_label(FaultId fault, const Blueprint& blueprint);
 /// Appends the step, and removes all other faults and their repairs. It inherits the name of a fault with the
 /// same verb, so that expectations keep their meaning.
 void replace_faults(Json& tree, const Blueprint& before, Json step);
+/// Also removes the parts of the scenario that name the step.
+void drop_step(Json& tree, FaultId step, const Blueprint& before);
 /// The faults that the user has not made by hand.
 std::vector<FaultId> written_faults(const Blueprint& blueprint);
 /// Switches off written_faults(). They stay in the file, because a lesson's questions name them.

@@ -21,6 +21,8 @@ struct Recipe {
 
 /// The cluster comes first.
 std::span<const Recipe> recipes();
+/// The recipes, and then the empty system.
+std::span<const Recipe> starting_points();
 /// Omits the recipe's expectations, which fit only its own nodes and fault.
 Json tree_of(const Recipe& recipe);
 

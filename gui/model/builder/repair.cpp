@@ -137,4 +137,12 @@ UserText finish_edit(Json& tree, const Json& old, const Blueprint& before) {
   return joined(dropped, " ", lengthen_to_react(tree, before));
 }
 
+UserText dropped_notice(const Scenario& before, const Scenario& after) {
+  constexpr Text kDropped{
+      "Removed {0} {0:variant, expectation, bookmark or rule|variants, expectations, bookmarks or rules} that no longer {0:fits|fit}.",
+      "Se {0:quitó|quitaron} {0} {0:variante, expectativa, marcador o regla|variantes, expectativas, marcadores o reglas} que ya no {0:encaja|encajan}."};
+  const std::size_t had = dependent_parts(before), has = dependent_parts(after);
+  return has < had ? say(kDropped, had - has) : UserText{};
+}
+
 }  // namespace netsplit::gui::builder

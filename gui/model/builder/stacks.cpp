@@ -95,17 +95,22 @@ std::vector<Need> services_for(const Parameter& parameter) {
 }
 
 std::vector<Parameter> choices_in(const Tier& tier) {
-  std::vector<Parameter> found;
-  for (std::size_t position = 0; position < tier.stack.size(); ++position) {
-    const auto& fields = tier.stack[position].protocol->parameters;
-    for (std::size_t field = 0; field < fields.size(); ++field)
-      if (fields[field].is_compared || !fields[field].choices.empty())
-        found.push_back({{tier, position}, field});
-  }
+  std::vector<Parameter> found = parameters_in({tier});
+  std::erase_if(found,
+                [](const Parameter& one) { return !one.info().is_compared && one.info().choices.empty(); });
   return found;
 }
 
 }  // namespace
+
+std::vector<Parameter> parameters_in(const std::vector<Tier>& tiers) {
+  std::vector<Parameter> all;
+  for (const Tier& tier : tiers)
+    for (std::size_t position = 0; position < tier.stack.size(); ++position)
+      for (std::size_t field = 0; field < tier.stack[position].protocol->parameters.size(); ++field)
+        all.push_back({{tier, position}, field});
+  return all;
+}
 
 std::vector<Path> Parameter::paths() const {
   std::vector<Path> all;

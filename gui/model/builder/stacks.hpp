@@ -28,6 +28,9 @@ struct Parameter {
   std::vector<ChoiceInfo> alternatives(const std::string& chosen = "") const;
 };
 
+/// The parameters of all layers, from the lowest up.
+std::vector<Parameter> parameters_in(const std::vector<Tier>& tiers);
+
 /// Adds a step that gives the command "LAYER.NAME" to those of the nodes that have it.
 void add_command(Json& tree, const Blueprint& before, const NodeSet& nodes, const std::string& name,
                  SimTime at);

@@ -1,6 +1,7 @@
 #include "gui/model/builder/system_form.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -24,6 +25,10 @@ constexpr Text kPanelAddProtocol{"Add a protocol…", "Añadir un protocolo…"}
 constexpr Text kPanelDropProtocol{"Remove this protocol", "Quitar este protocolo"};
 constexpr Text kPanelAddGroup{"Add a group that runs…", "Añadir un grupo con…"};
 constexpr Text kPanelDropGroup{"Remove this group", "Quitar este grupo"};
+constexpr Text kPanelLines{"Lines between groups", "Líneas entre grupos"};
+constexpr Text kPanelEmpty{
+    "Add a group, such as server, load-balancer, load (the users) or raft. Then choose the lines between the groups.",
+    "Añada un grupo, como server, load-balancer, load (los usuarios) o raft. Después elija las líneas entre los grupos."};
 constexpr Text kPanelNetwork{"Network", "Red"};
 constexpr Text kPanelRun{"Name and length", "Nombre y duración"};
 constexpr Text kPanelExpectations{"Expectations", "Expectativas"};
@@ -50,6 +55,10 @@ class SystemForm {
  private:
   void add_system() {
     const Scenario& scenario = blueprint_->scenario;
+    if (is_empty_system(scenario)) {
+      rows_.push_back({FormRow::Kind::note, "empty", say(kPanelEmpty)});
+      return add_group_menu();
+    }
     const std::vector<Tier> tiers = tiers_of(tree_, scenario);
     const Tier main = main_tier(tree_, scenario);
     for (const Tier& tier : tiers)
@@ -65,7 +74,11 @@ class SystemForm {
     if (!rules.empty() || value_at(tree_, {"network", "zones"}) != nullptr)
       rows_.push_back({FormRow::Kind::note, "network:own", say(kPanelOwnLinks)});
     add_main_choice();
-    if (add_section("groups", say(kPanelGroups))) add_groups(tiers);
+    add_group_menu();
+    if (const auto lines = line_fields(tiers); !lines.empty() && add_section("lines", say(kPanelLines)))
+      add_fields("line.", lines);
+    if (add_section("groups", say(kPanelGroups)))
+      for (const Tier& tier : tiers) add_tier_rows(tier, tiers.size() > 1);
     if (add_section("network", say(kPanelNetwork))) add_fields("network.", network);
     if (!rules.empty() && add_section("links", say(kPanelLinks), fmt::to_string(rules.size())))
       for (const std::string& pairs : rules) add_link_rule(pairs);
@@ -218,8 +231,22 @@ class SystemForm {
                [before, tier](Json& tree, const std::string&) { remove_tier(tree, *before, tier); });
   }
 
-  void add_groups(const std::vector<Tier>& tiers) {
-    for (const Tier& tier : tiers) add_tier_rows(tier, tiers.size() > 1);
+  /// The parameters that name other nodes, each with the groups as its choices.
+  std::vector<Field> line_fields(const std::vector<Tier>& tiers) const {
+    std::vector<Field> fields;
+    for (const Parameter& parameter : parameters_in(tiers)) {
+      if (tiers.size() == 1 || parameter.info().type != FieldType::nodes) continue;
+      Field& field = fields.emplace_back(parameter_fields(tree_, blueprint_, parameter).front());
+      field.label = both(parameter.layer.tier.name + ": " + field.name);
+      field.name = parameter.layer.tier.name + "." + parameter.setting();
+      field.choices = {""};
+      for (const Tier& tier : tiers) field.choices.push_back(fmt::to_string(fmt::join(tier.groups, ", ")));
+      if (std::ranges::count(field.choices, field.value) == 0) field.choices.push_back(field.value);
+    }
+    return fields;
+  }
+
+  void add_group_menu() {
     add_edit(protocol_menu("add-group", kPanelAddGroup),
              [before = blueprint_](Json& tree, const std::string& name) { add_tier(tree, *before, name); });
   }

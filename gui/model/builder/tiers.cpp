@@ -266,14 +266,22 @@ void remove_tier(Json& tree, const Blueprint& before, const Tier& tier) {
   follow_nodes(tree, before, tier.nodes);
 }
 
+bool is_empty_system(const Scenario& scenario) {
+  return scenario.node_count() == 1 && scenario.groups.front().stack.empty();
+}
+
 void add_tier(Json& tree, const Blueprint& before, const std::string& protocol) {
+  if (is_empty_system(before.scenario)) tree.add("nodes", Json::object()).add("timeline", Json::array());
   std::string name = protocol;
   for (int number = 2; tree["nodes"].find(name) != nullptr; ++number)
     name = fmt::format("{}-{}", protocol, number);
   const NodeRole role = registry_with(before.scenario.programs).find(protocol)->appearance.role;
   const bool has_peers = role == NodeRole::none || role == NodeRole::member || role == NodeRole::runtime;
   tree["nodes"].add(name, Json{{"count", has_peers ? 3 : 1}, {"stack", Json::array()}});
-  add_layer(tree, before, {name, {name}, {}, {}}, protocol);
+  // A required parameter may name only nodes that still exist.
+  Problems problems;
+  const auto with_group = is_empty_system(before.scenario) ? read_edited(tree, before, problems) : nullptr;
+  add_layer(tree, with_group ? *with_group : before, {name, {name}, {}, {}}, protocol);
 }
 
 void rename_node(Json& tree, const Blueprint& before, NodeId node, const std::string& name) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "gui/model/builder/tiers.hpp"
 #include "sim/base/say.hpp"
 #include "sim/report/numbers/numbers.hpp"
 #include "sim/run/setup/field_text.hpp"
@@ -125,6 +126,27 @@ Track requests_track(const numbers::Numbers& run) {
   }
   if (track.bars.empty()) track.bars.push_back({{kStart}, say(kTrackNoFailure), Paint::dim});
   return track;
+}
+
+Track endings_track(const std::vector<EndingSpan>& spans) {
+  constexpr Text kIfEnds{"if it ends here", "si acaba aquí"};
+  Track track{say(kIfEnds)};
+  for (const EndingSpan& span : spans)
+    track.bars.push_back({span.period, span.ending.brief, span.ending.tone});
+  return track;
+}
+
+std::vector<Track> effect_tracks(const Json& tree, const Recording& run, const Lesson* lesson) {
+  constexpr std::size_t kMostStates = 2;
+  std::vector<Track> tracks;
+  for (const NodeSet& side : unseparated_sets(main_tier(tree, run.blueprint->scenario).nodes, *run.blueprint))
+    tracks.push_back(running_track(side, run));
+  if (lesson == nullptr) return tracks;
+  if (lesson->numbers && lesson->numbers->total.sent > 0) tracks.push_back(requests_track(*lesson->numbers));
+  const auto& states = lesson->conditions;
+  for (std::size_t i = 1; i <= std::min(kMostStates, states.size()); ++i)
+    tracks.push_back(condition_track(states[states.size() - i]));
+  return tracks;
 }
 
 }  // namespace netsplit::gui::builder

@@ -3,6 +3,7 @@
 
 #include <vector>
 
+#include "gui/model/builder/endings.hpp"
 #include "gui/model/builder/faults.hpp"
 #include "gui/model/playback/lesson.hpp"
 #include "sim/pictures/colours.hpp"
@@ -30,5 +31,10 @@ Track running_track(const NodeSet& nodes, const Recording& run);
 Track condition_track(const Lesson::Condition& condition);
 /// Shows when the requests were sent that failed or timed out.
 Track requests_track(const numbers::Numbers& run);
+/// Shows the result for each end of a fault.
+Track endings_track(const std::vector<EndingSpan>& spans);
+/// The rows below the steps: running nodes, failed requests, and the two highest bad states. `lesson` may be
+/// null.
+std::vector<Track> effect_tracks(const Json& tree, const Recording& run, const Lesson* lesson);
 
 }  // namespace netsplit::gui::builder

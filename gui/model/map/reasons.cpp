@@ -20,6 +20,26 @@ Reasons::Reasons(const Recording& recording, std::vector<std::uint32_t> entries)
   }
 }
 
+Reasons::Reasons(const Recording& recording, const AnswerStep& step)
+    : nodes_(recording.blueprint->scenario.node_count(), false) {
+  const std::vector<std::string>& names = recording.blueprint->scenario.node_names;
+  for (const std::string& name : step.nodes)
+    tell(NodeId{static_cast<std::uint32_t>(std::find(names.begin(), names.end(), name) - names.begin())});
+  for (const EventId id : step.messages) {
+    const std::uint32_t place = recording.flight_of(id);
+    if (place == kNone) continue;
+    const Flight& flight = recording.flights[place];
+    const Way::Kind kind = flight.fate == Flight::Fate::dropped ? Way::Kind::lost
+                           : flight.waits_from <= step.time &&
+                                   (flight.fate != Flight::Fate::delivered || step.time < flight.ended)
+                               ? Way::Kind::never_came
+                               : Way::Kind::came;
+    entries_.push_back(flight.begin);
+    if (flight.from != flight.to) add({flight.from, flight.to, kind, place});
+  }
+  std::sort(entries_.begin(), entries_.end());
+}
+
 bool Reasons::has(std::uint32_t entry) const {
   return std::binary_search(entries_.begin(), entries_.end(), entry);
 }

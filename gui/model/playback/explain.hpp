@@ -17,12 +17,16 @@ namespace netsplit::gui {
 struct ShownExplanation : Explanation {
   /// Entries of the recording, ascending: what brought it about, and messages that should have come.
   std::vector<std::uint32_t> entries{};
+  /// The one of `steps` that the user has gone to.
+  std::optional<std::size_t> step{};
 };
 
 /// What stands below reasons that are not certain yet; {0}: Explanation::progress in percent.
 inline constexpr Text kBeingTried{
     "Repeating the run: {0} % done. The reason shown may still change.",
     "Repitiendo la ejecución: {0} % hecho. El motivo mostrado aún puede cambiar."};
+
+inline constexpr Text kShowBothRuns{"Show both runs side by side", "Ver las dos ejecuciones juntas"};
 
 /// The chain of causes of an entry, itself included, ascending: the event in which it came about, the message
 /// or timer that was, the event that sent or set it, and so on to a start or a step of the timeline.

@@ -235,6 +235,7 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
     lesson.warnings.push_back(joined(mistake.message, "; ", mistake.hint));
   for (const UserText& warning : run_warnings(run))
     lesson.warnings.push_back({plain_names(warning.en), plain_names(warning.es)});
+  lesson.result = result_of(run, recording.blueprint->scenario.expectations.size());
   lesson.fingerprint = run.fingerprint();
   lesson.answers = known_answers(run, *recording.blueprint);
   lesson.numbers = numbers::make_numbers(run, story,

@@ -10,6 +10,7 @@
 #include "gui/model/playback/bookmarks.hpp"
 #include "gui/model/playback/explain.hpp"
 #include "gui/model/playback/quiz.hpp"
+#include "gui/model/playback/run_result.hpp"
 #include "gui/model/recording/recording.hpp"
 #include "sim/base/text.hpp"
 #include "sim/report/report.hpp"
@@ -58,6 +59,7 @@ struct Lesson {
   std::shared_ptr<const netsplit::numbers::Numbers> numbers;
   /// The warnings that `run` prints about the model and about the run.
   std::vector<UserText> warnings;
+  RunResult result;
 
   /// The number of lines up to `t`.
   std::size_t lines_by(SimTime t) const;

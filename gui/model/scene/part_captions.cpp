@@ -180,8 +180,9 @@ void propose_declared(CaptionChoice& choice) {
     for (const BadgeCaption& caption : choice.badge(author).captions) {
       if (!choice.best().says.empty() && caption.rank <= choice.best().rank) continue;
       // One declaration has one literal.
+      const auto address = [](const BadgeCaption& one) { return one.says.en.data(); };
       const auto is_same = [&](const BadgeCaption& other) {
-        return other.says.en.data() == caption.says.en.data() && other.values == caption.values;
+        return address(other) == address(caption) && other.values == caption.values;
       };
       std::vector gaps{choice.names(choice.nodes(
           [&](NodeId node) { return std::ranges::any_of(choice.badge(node).captions, is_same); }))};

@@ -210,4 +210,10 @@ Caption Scene::caption(const Moment& moment) const {
   return caption_at(moment, cast_, division(moment), cast_.has_tray ? tray_at(moment, cast_) : Tray{});
 }
 
+bool Scene::stays_bright(const Shape& shape) const {
+  return shape.node == kNobody &&
+         (shape.ink == Paint::harm || shape.fill == Paint::harm || shape.ink == Paint::surface ||
+          (shape.kind == Shape::Kind::text && shape.box.y < caption_));
+}
+
 }  // namespace netsplit::gui::scenes

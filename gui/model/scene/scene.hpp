@@ -40,6 +40,8 @@ class Scene {
   std::vector<LegendEntry> legend() const;
   /// The sentence above the cards.
   Caption caption(const Moment& moment) const;
+  /// Whether an explanation never dims this shape: the caption, and the signs of faults.
+  bool stays_bright(const Shape& shape) const;
 
  private:
   Scene(const Recording& recording, const Room& room, bool has_display_names);

@@ -383,6 +383,12 @@ TEST_CASE("a click on a card opens its name, and Why? explains the result beside
   b.click("build-why");
   REQUIRE(QTest::qWaitFor([&] { return !b.desk.explanation().lines.empty(); }, kHangMs));
   CHECK(netsplit::tests::has(b.desk.explanation().what.en, b.bench().ending().detail.en));
+  const auto steps = b.desk.explanation().steps;
+  REQUIRE(steps.size() >= 3);
+  CHECK(b.desk.now() == steps[0].time);
+  b.key(Qt::Key_Right);
+  CHECK(b.desk.answer_step() == 1U);
+  CHECK(b.desk.now() == steps[1].time);
 }
 
 }  // namespace build_view_test

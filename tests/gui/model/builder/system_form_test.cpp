@@ -6,6 +6,7 @@
 
 #include "gui/model/builder/endings.hpp"
 #include "gui/model/builder/recipes.hpp"
+#include "gui/model/builder/result_explainer.hpp"
 #include "gui/model/edit/declared_params.hpp"
 #include "sim/report/warnings/model_check.hpp"
 #include "tests/gui/model/hand_made.hpp"
@@ -99,9 +100,11 @@ TEST_CASE("the reason of an ending is about its failed requests") {
     "u": {"stack": [{"load": {"targets": "app", "patience": "1s"}}]}}, "timeline": [{"name": "outage", "at": "3s", "crash": "app"}]})"));
   const GoOn always = [] { return true; };
   const Ending ending = ending_of(form.draft.tree(), *form.blueprint(), always);
-  const auto answer = explain_ending(ending, form.draft.tree(), *form.blueprint(), always);
-  CHECK(answer.value().analysis.groups.at(0).step == "outage");
-  CHECK(answer.value().analysis.groups.at(0).amount == ending.run.value().requests.not_ok);
+  ResultExplainer explainer(ending.result, form.draft.tree(), form.blueprint());
+  REQUIRE(explainer.work(always));
+  const Explanation answer = explainer.explain();
+  CHECK(answer.analysis.groups.at(0).step == "outage");
+  CHECK(answer.analysis.groups.at(0).amount == ending.run.value().requests.not_ok);
 }
 
 }  // namespace system_form_test

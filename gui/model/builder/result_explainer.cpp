@@ -1,0 +1,99 @@
+#include "gui/model/builder/result_explainer.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "gui/model/builder/repair.hpp"
+#include "gui/model/edit/draft.hpp"
+#include "sim/base/invariant.hpp"
+#include "sim/base/say.hpp"
+#include "sim/explain/short_answer.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui::builder {
+namespace {
+
+constexpr Text kAddedExpectation{
+    "To explain this result, netsplit tested “{}”. That is not one of your expectations.",
+    "Para explicar este resultado, netsplit comprobó «{}». No es una de sus expectativas."};
+constexpr Text kResultWithout{"Tested without {0}: {1}.", "Comprobado sin {0}: {1}."};
+constexpr Text kResultWith{"{0}: {1}.", "{0}: {1}."};
+
+/// The expectations of the file were written for another run, so they do not count.
+UserText plain_result(const Json& tree, const Blueprint& before) {
+  Problems problems;
+  const auto blueprint = read_edited(tree, before, problems);
+  if (!blueprint) return {};
+  Simulation run(blueprint);
+  run.run();
+  return result_of(run, 0).whole();
+}
+
+}  // namespace
+
+ResultExplainer::ResultExplainer(RunResult result, Json tree, std::shared_ptr<const Blueprint> blueprint)
+    : result_(std::move(result)),
+      tree_(std::move(tree)),
+      blueprint_(std::move(blueprint)),
+      index_{result_.expectation.value_or(0)} {
+  INVARIANT(result_.has_reason(), "the result has a subject");
+  Json asked = tree_;
+  if (!result_.expectation)
+    index_.value = asked["expect"].push(Json::object().add("finally", result_.condition)).items().size() - 1;
+  Problems problems;
+  const auto with_condition = read_edited(asked, *blueprint_, problems);
+  if (!with_condition) throw BadInput(std::move(problems));
+  explainer_ = std::make_unique<Explainer>(with_marked_names(*with_condition));
+}
+
+bool ResultExplainer::work(const GoOn& go_on) {
+  return explainer_->work(index_, [&](const WorkProgress&) { return go_on(); });
+}
+
+UserText ResultExplainer::result_without(std::vector<FaultId> faults) const {
+  if (faults.empty()) faults = faults_of(*blueprint_);
+  Json other = tree_;
+  UserText names;
+  for (const FaultId fault : faults) {
+    rule_out_step(other, fault);
+    names = joined(names, ", ", fault_in_sentence(fault, *blueprint_));
+  }
+  const UserText result = faults.empty() ? UserText{} : plain_result(other, *blueprint_);
+  return result.empty() ? result : say(kResultWithout, names, result);
+}
+
+Explanation ResultExplainer::explain() {
+  using Kind = ExplanationLine::Kind;
+  Explanation answer = explainer_->explain(index_);
+  if (result_.expectation || answer.lines.empty()) return answer;
+  answer.subject = WhyChain{};
+  auto& lines = answer.lines;
+  lines.front().text = answer.what = result_.lead;
+  // The values and the findings before the steps are about the added expectation.
+  auto steps = std::ranges::find(lines, Kind::step, &ExplanationLine::kind);
+  if (steps != lines.end()) {
+    for (auto line = lines.begin() + 1; line != steps; ++line) line->is_minor = line->kind != Kind::finding;
+    if (!tested_ && !answer.reruns.empty()) tested_ = result_without(answer.causes);
+    if (tested_ && !tested_->empty()) lines.insert(steps, {Kind::text, *tested_});
+  }
+  lines.insert(lines.begin() + 1,
+               {.text = say(kAddedExpectation, result_.condition), .is_minor = !answer.steps.empty()});
+  if (const Remedy* const remedy = confirmed_remedy(answer))
+    std::ranges::find(lines, true, &ExplanationLine::is_remedy)->text =
+        result_with(*remedy, tree_, *blueprint_);
+  put_details_last(answer);
+  return answer;
+}
+
+const Remedy* confirmed_remedy(const Explanation& answer) {
+  const Remedy* const best = answer.remedies.empty() ? nullptr : &answer.remedies.front();
+  return best != nullptr && best->holds && !best->does_harm ? best : nullptr;
+}
+
+UserText result_with(const Remedy& remedy, const Json& tree, const Blueprint& before) {
+  const Draft changed(before.scenario.file, tree, {.sets = remedy.sets});
+  return say(kResultWith, remedy.change, plain_result(changed.settled_tree(), before));
+}
+
+}  // namespace netsplit::gui::builder

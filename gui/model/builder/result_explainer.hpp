@@ -1,0 +1,41 @@
+#pragma once
+// Explains the result of a run, as `why` explains an expectation that forbids it.
+
+#include <memory>
+#include <optional>
+
+#include "gui/model/builder/endings.hpp"
+#include "sim/explain/explainer.hpp"
+
+namespace netsplit::gui::builder {
+
+class ResultExplainer {
+ public:
+  /// Requires result.has_reason(). Throws BadInput if its condition does not fit the scenario.
+  ResultExplainer(RunResult result, Json tree, std::shared_ptr<const Blueprint> blueprint);
+
+  /// Continues the repeated runs. Returns whether they are over.
+  bool work(const GoOn& go_on);
+  /// The best answer so far. Its sentences speak of the result, and not of the added expectation.
+  Explanation explain();
+  const Explainer& explainer() const { return *explainer_; }
+  ExpectationIndex subject() const { return index_; }
+
+ private:
+  UserText result_without(std::vector<FaultId> faults) const;
+
+  RunResult result_;
+  Json tree_;
+  std::shared_ptr<const Blueprint> blueprint_;
+  ExpectationIndex index_;
+  std::unique_ptr<Explainer> explainer_;
+  /// The result without the causes, once they are known.
+  std::optional<UserText> tested_;
+};
+
+/// The remedy that a front end offers. Null unless a second run has confirmed one that does no harm.
+const Remedy* confirmed_remedy(const Explanation& answer);
+/// Runs the scenario with the remedy: "With client.retries = 12: no request fails."
+UserText result_with(const Remedy& remedy, const Json& tree, const Blueprint& before);
+
+}  // namespace netsplit::gui::builder

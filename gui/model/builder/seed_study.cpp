@@ -1,0 +1,110 @@
+#include "gui/model/builder/seed_study.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "gui/model/edit/setup.hpp"
+#include "sim/base/say.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui::builder {
+namespace {
+
+constexpr Text kStudyLimits{"give 1 to {0} values, separated by commas, and 2 to {1} seeds",
+                            "indique de 1 a {0} valores, separados por comas, y de 2 a {1} semillas"};
+constexpr Text kStudyRefused{"with the value {0}: {1}", "con el valor {0}: {1}"};
+constexpr Text kStudyUnfinished{"the run has too many events", "la ejecución tiene demasiados eventos"};
+constexpr Text kStudyFailed{"failed requests", "peticiones fallidas"},
+    kStudyWaiting{"requests that still wait", "peticiones que siguen sin respuesta"},
+    kStudyEndsIn{"runs that end with: {}", "ejecuciones que acaban con: {}"},
+    kStudyUnmet{"runs with a failed expectation", "ejecuciones que incumplen una expectativa"},
+    kStudyOnlyOk{"successful requests only", "solo las peticiones con éxito"};
+
+std::shared_ptr<const Blueprint> study_blueprint(const Draft& draft, const std::string& value,
+                                                 std::uint64_t seed) {
+  Problems problems;
+  auto blueprint = draft.with({.seed = seed}).blueprint(problems);
+  if (!blueprint) throw BadInput("--values", say(kStudyRefused, shown(value), first_reason(problems)));
+  return blueprint;
+}
+
+}  // namespace
+
+SeedStudy::SeedStudy(const Draft& draft, const Field& setting, std::vector<std::string> values,
+                     std::size_t seeds)
+    : setting_(setting.label), values_(std::move(values)), seeds_(seeds) {
+  if (values_.empty() || values_.size() > kMostStudyValues || seeds < 2 || seeds > kMostStudySeeds)
+    throw BadInput("--values", say(kStudyLimits, kMostStudyValues, kMostStudySeeds));
+  for (const std::string& value : values_) {
+    drafts_.emplace_back(draft).edit([&](Json& tree) { setting.write(tree, value); });
+    study_blueprint(drafts_.back(), value, 1);
+  }
+}
+
+std::vector<SeedStudy::Figure> SeedStudy::figures_of(const Simulation& run) {
+  using Kind = StudyColumn::Kind;
+  const RunEnding ending = netsplit::ending_of(run);
+  std::vector<Figure> figures;
+  const auto add = [&](const RunEnding::Amount& amount, Kind kind) {
+    const batch::MeasureEntry& entry = ending.entry(amount);
+    const UserText remark = entry.meaning.role == MetricRole::response_time ? say(kStudyOnlyOk) : UserText{};
+    figures.push_back({{entry.name, with_remark(heading_of(entry), remark), kind, entry.unit},
+                       static_cast<double>(amount.value)});
+  };
+  for (const RunEnding::Amount& harm : ending.harms) add(harm, Kind::harm);
+  if (ending.requests.ended() > 0)
+    figures.push_back({{"failed", say(kStudyFailed), Kind::failures}, ending.requests.failed_share()});
+  if (ending.requests.waiting > 0)
+    figures.push_back({{"waiting", say(kStudyWaiting), Kind::other, Unit::none},
+                       static_cast<double>(ending.requests.waiting)});
+  if (ending.main && ending.main->value)
+    add({ending.main->measure, ending.main->is_only_start ? 0 : *ending.main->value}, Kind::main);
+  for (const auto& amount : {ending.outage, ending.killed_members})
+    if (amount) add(*amount, Kind::other);
+  for (const RunEnding::Amount& state : ending.bad_states)
+    figures.push_back({{ending.entry(state).name, say(kStudyEndsIn, plain_name(ending.entry(state)))}, 1});
+  if (const std::size_t stated = run.blueprint().scenario.expectations.size(); stated > 0)
+    figures.push_back({{"unmet", say(kStudyUnmet)}, unmet_in(run, stated).empty() ? 0.0 : 1.0});
+  return figures;
+}
+
+void SeedStudy::work(const GoOn& go_on) {
+  while (done() < total()) {
+    const std::size_t row = done() % values_.size();
+    Simulation run(study_blueprint(drafts_[row], values_[row], 1 + done() / values_.size()));
+    run.run();
+    if (run.state() != Simulation::State::finished)
+      throw BadInput("--values", say(kStudyRefused, shown(values_[row]), say(kStudyUnfinished)));
+    runs_.push_back(figures_of(run));
+    if (!go_on()) return;
+  }
+}
+
+std::vector<StudyColumn> SeedStudy::columns() const {
+  const std::size_t rows = values_.size(), complete = done() - done() % rows;
+  std::vector<StudyColumn> all;
+  for (std::size_t run = 0; run < complete; ++run)
+    for (const Figure& figure : runs_[run])
+      if (std::ranges::count(all, figure.column.name, &StudyColumn::name) == 0) all.push_back(figure.column);
+  for (StudyColumn& column : all) {
+    column.samples.resize(rows);
+    // An ending lists a harm only if there is one. The other two kinds can be unknown.
+    const bool is_zero_if_absent =
+        column.kind == StudyColumn::Kind::harm || column.kind == StudyColumn::Kind::other;
+    for (std::size_t run = 0; run < complete; ++run) {
+      const auto found =
+          std::ranges::find_if(runs_[run], [&](const Figure& one) { return one.column.name == column.name; });
+      if (found != runs_[run].end()) column.samples[run % rows].push_back(found->value);
+      else if (is_zero_if_absent) column.samples[run % rows].push_back(0);
+    }
+  }
+  const auto place = [](const StudyColumn& column) {
+    const bool is_flat =
+        std::ranges::count(column.samples, column.samples.front()) == std::ssize(column.samples);
+    return std::pair(is_flat && column.kind != StudyColumn::Kind::harm, column.kind);
+  };
+  std::stable_sort(all.begin(), all.end(), [&](const auto& a, const auto& b) { return place(a) < place(b); });
+  return all;
+}
+
+}  // namespace netsplit::gui::builder

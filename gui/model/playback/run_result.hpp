@@ -1,0 +1,32 @@
+#pragma once
+// The line that says how a whole run ends, and the claim that *Why?* tests to explain it.
+
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/base/text.hpp"
+#include "sim/run/simulation.hpp"
+
+namespace netsplit::gui {
+
+struct RunResult {
+  /// The gravest fact, and the others. Both begin in lower case. Only `rest` may be empty.
+  UserText lead{}, rest{};
+  bool is_bad = false;
+  /// A condition that is false at the end because of `lead`. May be empty.
+  std::string condition{};
+  /// Instead of a condition: the unmet expectation that `lead` names.
+  std::optional<std::size_t> expectation{};
+
+  bool has_reason() const { return !condition.empty() || expectation.has_value(); }
+  UserText whole() const;
+};
+
+/// The positions of the first `stated` expectations that fail. A lesson adds further ones.
+std::vector<std::size_t> unmet_in(const Simulation& run, std::size_t stated);
+
+RunResult result_of(const Simulation& run, std::size_t stated);
+
+}  // namespace netsplit::gui
