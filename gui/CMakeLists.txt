@@ -32,13 +32,13 @@ function(join_scripts variable)
   # For tests/tidy/pages.sh.
   file(WRITE "${PROJECT_BINARY_DIR}/generated/pages/${variable}.js" "(() => {\n${whole}})();\n")
 endfunction()
-join_scripts(replay_script data elements files answer_file engine_script links canvas symbols message_kinds map scene badges lanes time_bar quiz answers
-             kept_answers question story lists legends screen_reader simulator live manual_faults setup why progress lesson_page
-             build form markup results chart replay)
+join_scripts(replay_script data elements files answer_file engine_script unpacking links canvas symbols message_kinds scene map badges lanes time_bar quiz answers
+             kept_answers question story lists legends screen_reader simulator live address tools setup why progress lesson_page
+             build form handles study outcome editor source tabs markup results chart pictures replay)
 join_scripts(course_script canvas cards course)
-join_scripts(labs_script elements site_texts files engine_script labs)
-join_scripts(app_script elements site_texts files canvas cards engine_script links crew dropped app)
-join_scripts(syllabus_script progress syllabus_parts files answer_file markup exercise assignment syllabus)
+join_scripts(labs_script elements site_texts files engine_script editor labs)
+join_scripts(app_script elements site_texts files canvas cards engine_script unpacking links crew dropped app)
+join_scripts(syllabus_script progress syllabus_parts files unpacking answer_file markup exercise assignment syllabus)
 # What runs beside a page is checked with them; gui/web/pack.py puts it together.
 set(worker_script "const packed = '', size = 0;\n/** @type {(module: object) => Promise<any>} */\nconst Netsplit = async () => null;\n")
 foreach(part unpack yaml_events python worker)
@@ -56,9 +56,17 @@ foreach(page replay course syllabus app labs)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${page_folder}/${page}${ending}")
   endforeach()
 endforeach()
+macro(add_style variable name)
+  file(READ "${page_folder}/${name}.css" text)
+  add_piece(${variable} "${text}")
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${page_folder}/${name}.css")
+endmacro()
+add_style(base_style base)
+add_style(replay_style build)
+add_style(replay_style screens)
 set(page_parts "${PROJECT_BINARY_DIR}/generated/page_parts.cpp")
 set(page_functions "")
-foreach(part replay_markup replay_style replay_script course_markup course_style course_script syllabus_markup
+foreach(part base_style replay_markup replay_style replay_script course_markup course_style course_script syllabus_markup
              syllabus_style syllabus_script app_markup app_style app_script labs_markup labs_style labs_script)
   string(APPEND page_functions
          "std::string_view ${part}() {\n  static const std::string whole = join({\n${${part}}  });\n  return whole;\n}\n")

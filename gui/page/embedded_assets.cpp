@@ -29,7 +29,32 @@ std::string_view forced_paint(std::string_view name) {
   return name == "line" ? "GrayText" : "CanvasText";
 }
 
+/// By Icon.
+constexpr std::string_view kIconNames[] = {
+    "back",    "balancer", "check",   "client",  "crash",    "cut",   "down",    "drag",
+    "leader",  "loss",     "machine", "member",  "menu",     "minus", "next",    "off",
+    "pause",   "play",     "plus",    "process", "registry", "right", "runtime", "search",
+    "service", "crown",    "slow",    "store",   "undo",     "cross", "zone",    "clock"};
+static_assert(std::size(kIconNames) == static_cast<std::size_t>(Icon::clock) + 1);
+
+/// base.css paints the variable --icon as a mask.
+std::string icon_rules() {
+  std::string rules;
+  for (std::size_t i = 0; i < std::size(kIconNames); ++i) {
+    const auto icon = static_cast<Icon>(i);
+    rules += fmt::format(
+        ".{} {{ --icon: url(\"data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 24 24' stroke='black' "
+        "stroke-width='1.8' stroke-linecap='round' stroke-linejoin='round'%3E%3Cpath fill='none' d='{}'/%3E%3Cpath d='{}'/%3E%3C/svg%3E\"); }}\n",
+        icon_class(icon), paths_of(icon).outline, paths_of(icon).filled);
+  }
+  return rules;
+}
+
 }  // namespace
+
+std::string icon_class(Icon icon) {
+  return fmt::format("icon-{}", kIconNames[static_cast<std::size_t>(icon)]);
+}
 
 std::string with_paints(std::string_view style) {
   std::string light, dark, forced;
@@ -42,8 +67,8 @@ std::string with_paints(std::string_view style) {
   return fmt::format(
       ":root, :root.printed {{ {}}}\n"
       "@media screen and (prefers-color-scheme: dark) {{ :root {{ {}}} }}\n{}"
-      "@media (forced-colors: active) {{ :root {{ {}--grid: GrayText; --playhead: Highlight; }} }}\n{}",
-      light, dark, kPaintAliases, forced, style);
+      "@media (forced-colors: active) {{ :root {{ {}--grid: GrayText; --playhead: Highlight; }} }}\n{}{}{}",
+      light, dark, kPaintAliases, forced, icon_rules(), base_style(), style);
 }
 
 std::string shipped_engine(const LoadedPrograms& programs) {

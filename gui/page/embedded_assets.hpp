@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include "sim/node/registry.hpp"
+#include "sim/pictures/icons.hpp"
 
 namespace netsplit::gui {
 
@@ -12,6 +13,7 @@ namespace netsplit::gui {
 std::string_view replay_markup();
 std::string_view course_markup();
 std::string_view syllabus_markup();
+std::string_view base_style();
 std::string_view replay_style();
 std::string_view course_style();
 std::string_view syllabus_style();
@@ -25,8 +27,10 @@ std::string_view labs_markup();
 std::string_view labs_style();
 std::string_view labs_script();
 
-/// Puts the CSS variables of all colours before one of the styles above, which need them.
+/// Puts the colours, the icons and base_style() before the style of one page.
 std::string with_paints(std::string_view style);
+/// The CSS class that shows an icon before the text of an element.
+std::string icon_class(Icon icon);
 
 // The pages of a folder share these files, which are in the same folder.
 inline constexpr std::string_view kStyleFile = "netsplit-page.css", kScriptFile = "netsplit-page.js",

@@ -2,6 +2,7 @@
 
 #include <boost/algorithm/hex.hpp>
 #include <cctype>
+#include <fstream>
 
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/search/processes.hpp"
@@ -42,12 +43,23 @@ advice::Page page_so_far(const advice::Advice& advice, Language language) {
   return page;
 }
 
+/// A scenario with a syntax error has no tree, so its text must show what it is.
+bool has_keys_of_scenario(const std::string& path) {
+  constexpr std::size_t kHead = 100'000;
+  std::string head(kHead, '\0');
+  std::ifstream(path, std::ios::binary).read(head.data(), kHead);
+  // This also makes the keys of a file in UTF-16 readable.
+  std::erase(head, '\0');
+  return head.find("\"nodes\"") != std::string::npos && head.find("\"stack\"") != std::string::npos;
+}
+
 /// The answer for a scenario or a student's sheet, which other pages open. Null for any other file.
 Json for_other_page(const std::string& path) {
   Problems ignored;
   const Json tree = read_json_file(path, ignored).value_or(Json());
-  // It becomes a part of the address, so it must lose its comments.
-  if (tree.find("nodes") != nullptr) return {{"scenario", to_pretty_json(tree)}};
+  if (tree.find("nodes") != nullptr || tree.find("timeline") != nullptr ||
+      (tree.is_null() && has_keys_of_scenario(path)))
+    return {{"isScenario", true}};
   return tree.find("assignment") != nullptr && tree.find("tasks") != nullptr ? Json{{"isSheet", true}}
                                                                              : Json();
 }

@@ -11,19 +11,16 @@
 #include <utility>
 #include <vector>
 
-#include "gui/model/builder/faults.hpp"
-#include "gui/model/edit/action_words.hpp"
 #include "gui/model/edit/declared_params.hpp"
-#include "gui/model/edit/node_edits.hpp"
 #include "gui/model/edit/setup.hpp"
 #include "gui/page/live_cluster.hpp"
+#include "gui/page/live_question.hpp"
 #include "gui/page/live_run_build.hpp"
+#include "gui/page/live_study.hpp"
 #include "gui/page/replay_json.hpp"
 #include "gui/page/replay_page.hpp"
 #include "sim/base/pace.hpp"
-#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
-#include "sim/hunt/edit/node_text.hpp"
 #include "sim/run/replay_line.hpp"
 #include "sim/words/words.hpp"
 
@@ -33,8 +30,6 @@ namespace {
 constexpr Text kNoMemory{
     "This run needs more memory than a page can use. Run it in the netsplit program.",
     "Esta ejecución necesita más memoria de la que puede usar una página. Use el programa netsplit."};
-constexpr Text kSeedIsNumber{"{} is not a whole number from 0 to 18446744073709551615",
-                             "{} no es un entero de 0 a 18446744073709551615"};
 constexpr Text kNotUnderstood{"this engine does not support the page's request",
                               "este motor no admite la petición de la página"};
 
@@ -48,82 +43,19 @@ constexpr RecordingLimits kPageLimits{.entries = 500'000};
 /// What the page shows of a run takes as long as the run.
 constexpr double kShareOfRun = 0.5;
 
-/// The scenario that a question carries: with its settings, and then with the steps that were done by hand.
-struct Asked {
-  Draft set, draft;
-  std::shared_ptr<const Blueprint> set_blueprint, blueprint;
-  bool has_steps() const { return draft.is_edited(); }
-};
-
-std::string text_in(const Json& question, std::string_view name) {
-  const Json* value = question.find(name);
-  return value != nullptr && value->is_string() ? value->text() : std::string();
-}
-
-bool is_true_in(const Json& question, std::string_view name) {
-  const Json* value = question.find(name);
-  return value != nullptr && value->is_boolean() && value->boolean();
-}
-
-/// Throws std::invalid_argument where a page forgot it.
-const Json& needed(const Json& question, std::string_view name) {
-  const Json* value = question.find(name);
-  if (value == nullptr) throw std::invalid_argument("the question has no " + std::string(name));
-  return *value;
-}
-
-SimTime time_in(const Json& question) {
-  const Json* at = question.find("at");
-  return at != nullptr && at->is_integer() ? kStart + std::chrono::microseconds{at->integer()} : kStart;
-}
-
-Overrides overrides_in(const Json& question) {
-  Overrides overrides;
-  overrides.variant = text_in(question, "variant");
-  // As a text: JavaScript's numbers end at 2^53.
-  if (const std::string seed = text_in(question, "seed"); !seed.empty()) {
-    overrides.seed = parse_number<std::uint64_t>(seed);
-    if (!overrides.seed) throw BadInput("seed", say(kSeedIsNumber, shown(seed)));
-  }
-  if (const Json* sets = question.find("sets"); sets != nullptr && sets->is_array())
-    for (const Json& set : sets->items()) overrides.sets.push_back(set.text());
-  return overrides;
-}
-
-/// Throws BadInput.
-Asked read(const Json& question) {
-  Problems problems;
-  const std::string file = text_in(question, "file");
-  auto tree = read_json(text_in(question, "text"), file, problems);
-  if (!tree || problems.has_errors()) throw BadInput(std::move(problems));
-  const Draft set(file, std::move(*tree), overrides_in(question));
-  Asked asked{set, set, set.blueprint(problems), nullptr};
-  if (!asked.set_blueprint) throw BadInput(std::move(problems));
-  asked.blueprint = asked.set_blueprint;
-  if (const Json* steps = question.find("steps");
-      steps != nullptr && steps->is_array() && !steps->items().empty()) {
-    asked.draft.edit([&](Json& edited) {
-      if (is_true_in(question, "replaces")) builder::switch_off_written_faults(edited, *asked.set_blueprint);
-      for (const Json& step : steps->items()) add_step(edited, step);
-    });
-    asked.blueprint = asked.draft.blueprint(problems);
-    if (!asked.blueprint) throw BadInput(std::move(problems));
-  }
-  return asked;
-}
-
 /// "two-halves-by-hand.json"
 std::string name_by_hand(const std::string& file) {
   const std::string stem = std::filesystem::path(file).stem().string();
   return (stem.empty() ? "scenario" : stem) + "-by-hand.json";
 }
 
-std::string command_of(const Asked& asked, bool is_unsaved) {
+std::string command_of(const AskedScenario& asked, bool is_unsaved) {
   if (!is_unsaved && !asked.has_steps()) return run_command(asked.draft, *asked.blueprint);
   return replay_line("./netsplit", name_by_hand(asked.draft.path()), {}, asked.blueprint->seed);
 }
 
-void write_setup(const Asked& asked, ReplayJson& out) {
+std::string setup_answer(const AskedScenario& asked) {
+  ReplayJson out(asked.blueprint->scenario.words);
   const Setup setup = setup_of(asked.set, *asked.set_blueprint);
   out.open('{').key("seed").text(fmt::format("{}", setup.seed)).key("variant").text(setup.variant);
   out.key("variants").open('[');
@@ -138,8 +70,8 @@ void write_setup(const Asked& asked, ReplayJson& out) {
       if (!choice.needs_more) out.open('[').text(choice.value).text(say(choice.help)).close(']');
     out.close(']').close('}');
   }
-  write_build_form(asked.set, *asked.set_blueprint, out.close(']').key("build"));
-  out.close('}');
+  write_build_form(*asked.blueprint, out.close(']').key("build"));
+  return out.close('}').take();
 }
 
 /// What became different, and since when: [[name, before, now, better], …]. Expectations that one of the runs
@@ -177,12 +109,6 @@ double seconds_after_first_look(Player& player) {
   return std::min(seconds_to_go(seconds(), share_of(player.simulation()) * kShareOfRun), kMost);
 }
 
-WhySubject subject_in(const Json& question, const Lesson& lesson) {
-  const bool is_line = question.find("line") != nullptr;
-  const auto place = static_cast<std::size_t>(needed(question, is_line ? "line" : "expected").integer());
-  return is_line ? lesson.lines.at(place).subject : ExpectationIndex{place};
-}
-
 std::string complaint(std::string_view kind, const UserText& text) {
   return ReplayJson().open('{').key(kind).text(text).close('}').take();
 }
@@ -195,9 +121,10 @@ std::string LiveRun::answer(std::string_view question) {
     const auto asked = read_json(question, "question", problems);
     const std::string what = asked ? text_in(*asked, "ask") : std::string();
     if (what == "run") return run(*asked);
-    if (what == "deeds") return deeds(*asked);
-    if (what == "why") return why(*asked);
-    if (what == "diagram") return diagram(*asked);
+    if (what == "why" && replay_) return why(*asked);
+    if (what == "picture" && replay_) return picture(*asked);
+    if (what == "rival" && replay_) return rival(*asked);
+    if (what == "setup") return setup_answer(scenario_in(*asked));
     if (what == "save") return save(*asked);
     if (what == "fingerprint") return fingerprint(*asked);
     if (what == "open") return opened_answer(text_in(*asked, "name"));
@@ -205,12 +132,13 @@ std::string LiveRun::answer(std::string_view question) {
       if (!cluster_ || text_in(*asked, "step") == "read") cluster_ = std::make_shared<LiveCluster>(progress_);
       return to_json_text(cluster_->answer(*asked));
     }
-    if (what != "build" && what != "endings" && what != "form")
-      return complaint("trouble", say(kNotUnderstood));
-    const Asked scenario = read(*asked);
-    if (what == "form") return form_answer(*asked, scenario.draft, scenario.blueprint);
-    return what == "build" ? built_answer(*asked, scenario.draft, scenario.blueprint)
-                           : endings_answer(scenario.draft, scenario.blueprint);
+    if (what == "form") return form_answer(*asked);
+    if (what == "build") return built_answer(*asked);
+    if (what == "endings") return endings_answer(*asked);
+    if (what == "lengths") return lengths_answer(*asked);
+    if (what == "settings") return settings_answer(*asked);
+    if (what == "study") return study_answer(*asked, study_);
+    return complaint("trouble", say(kNotUnderstood));
   } catch (const BadInput& error) {
     // What was chosen in a field has no place in a file.
     const std::vector<Problem> all = error.problems().sorted();
@@ -219,10 +147,17 @@ std::string LiveRun::answer(std::string_view question) {
     const auto in = [&](Language language) {
       return is_of_fields ? reasons_text(error.problems(), language) : error.problems().to_text(language);
     };
-    return complaint("problems", {in(Language::english), in(Language::spanish)});
+    ReplayJson out;
+    out.open('{').key("problems").text(UserText{in(Language::english), in(Language::spanish)});
+    if (const auto first = std::ranges::find(all, Severity::error, &Problem::severity);
+        first != all.end() && !is_of_fields)
+      out.key("line").number(first->place.line);
+    return out.close('}').take();
   } catch (const std::bad_alloc&) {
     player_.reset();
+    replay_.reset();
     explainer_.reset();
+    result_explainer_.reset();
     outcome_.reset();
     return complaint("trouble", say(kNoMemory));
   } catch (const std::exception& error) {
@@ -231,7 +166,7 @@ std::string LiveRun::answer(std::string_view question) {
 }
 
 std::string LiveRun::run(const Json& question) {
-  const Asked asked = read(question);
+  const AskedScenario asked = scenario_in(question);
   auto player = std::make_unique<Player>(asked.blueprint, kPageLimits);
   if (is_true_in(question, "asks")) {
     const double seconds = seconds_after_first_look(*player);
@@ -239,7 +174,9 @@ std::string LiveRun::run(const Json& question) {
       return ReplayJson().open('{').key("takes").number(static_cast<std::int64_t>(seconds)).close('}').take();
   }
   explainer_.reset();
+  result_explainer_.reset();
   replay_.reset();
+  draft_ = asked.draft;
   player_ = std::move(player);
   const auto tell = [&](double share) {
     if (progress_) progress_(share);
@@ -259,8 +196,8 @@ std::string LiveRun::run(const Json& question) {
                         [&](double share) { tell(kShareOfRun + share * (1 - kShareOfRun)); });
   std::optional<Outcome> before = std::exchange(outcome_, outcome_of(*player_));
   ReplayJson out(asked.blueprint->scenario.words);
-  out.open('{').key("run").value(to_page_data(*replay_)).key("setup");
-  write_setup(asked, out);
+  out.open('{').key("run").value(to_page_data(*replay_)).key("setup").value(setup_answer(asked));
+  write_timeline(draft_.settled_tree(), player_->recording(), replay_->lesson, out.key("timeline"));
   if (is_true_in(question, "links")) out.key("linked").text(to_pretty_json(asked.set.tree()));
   // Two different systems have nothing to compare.
   if (before && before->recording->blueprint->scenario.name == asked.blueprint->scenario.name)
@@ -268,90 +205,16 @@ std::string LiveRun::run(const Json& question) {
   return out.close('}').take();
 }
 
-std::string LiveRun::deeds(const Json& question) {
-  if (!player_) return "[]";
-  const Blueprint& blueprint = *player_->recording().blueprint;
-  ReplayJson out(blueprint.scenario.words);
-  out.open('[');
-  // All steps within one microsecond of the page, in their order.
-  const Json* const after = question.find("after");
-  const SimTime asked = std::min(time_in(question), player_->recording().end());
-  const SimTime at = asked + Duration{after != nullptr ? std::min<std::int64_t>(after->integer(), 990) : 0};
-  NodeSet nodes;
-  for (const Json& node : needed(question, "nodes").items())
-    if (static_cast<std::size_t>(node.integer()) < blueprint.scenario.node_count())
-      nodes.push_back(NodeId{static_cast<std::uint32_t>(node.integer())});
-  const auto add = [&](const UserText& says, const Json& step) {
-    out.open('{').key("says").text(says).key("step").value(to_json_text(step)).close('}');
-  };
-  const Moment moment = player_->at(std::min(asked + Duration{999}, player_->recording().end()));
-  const std::string who = hunt::text_of_nodes(nodes, blueprint.scenario);
-  if (const auto step = split_step(nodes, at, blueprint)) add(cut_off_words(who), *step);
-  if (!moment.reaches.empty()) add(say(deed_words::heal), heal_step(at, blueprint));
-  for (const Deed& deed : deeds_for(nodes, moment, at)) add(words_of(deed, who), deed.step);
-  return out.close(']').take();
-}
-
-Explainer& LiveRun::explainer() {
-  if (!explainer_) explainer_ = lesson_explainer(player_->recording().blueprint);
-  play_despite_failure(*explainer_);
-  return *explainer_;
-}
-
-std::string LiveRun::diagram(const Json& question) {
-  if (!replay_ || !player_) return complaint("trouble", say(kNotUnderstood));
-  const Explainer& run = explainer();
-  const sequence::Focus focus =
-      question.find("line") != nullptr || question.find("expected") != nullptr
-          ? sequence::focus_of(run, run.explain(subject_in(question, replay_->lesson)))
-          : sequence::usual_focus(run, replay_->expected.size());
-  ReplayJson out;
-  const auto typed = [&](const char* key) {
-    const Json* const text = question.find(key);
-    return text != nullptr && text->is_string() ? text->text() : std::string();
-  };
-  try {
-    write_diagram(
-        sequence_of(run.simulation().shared_blueprint(),
-                    narrowed(focus, {typed("period"), typed("nodes")}, run.simulation().blueprint())),
-        out);
-  } catch (const BadInput& error) {
-    return complaint("trouble", {error.problems().to_text(Language::english),
-                                 error.problems().to_text(Language::spanish)});
-  }
-  return out.take();
-}
-
-std::string LiveRun::why(const Json& question) {
-  ReplayJson out = player_ ? ReplayJson(player_->recording().blueprint->scenario.words) : ReplayJson();
-  Explanation explanation;
-  if (replay_ && player_) {
-    const WhySubject subject = subject_in(question, replay_->lesson);
-    if (is_true_in(question, "tries")) {
-      // Other questions of the page wait for this one.
-      const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds{300};
-      explainer().work(subject,
-                       [&](const WorkProgress&) { return std::chrono::steady_clock::now() < until; });
-    }
-    explanation = explainer().explain(subject);
-  }
-  out.open('{').key("lines").open('[');
-  for (const ExplanationLine& line : explanation.lines) {
-    out.open('[').text(std::string(name_of(line.kind))).text(line.when).text(line.text);
-    for (const UserText& cell : line.cells) out.text(cell);
-    out.close(']');
-  }
-  // Pages of earlier versions may load this engine. They read two lists of sentences.
-  out.close(']').key("otherwise").open('[').close(']').key("because").open('[');
-  for (const ExplanationLine& line : explanation.lines)
-    if (line.cells.empty()) out.text(joined(line.when, ": ", line.text));
-  out.close(']');
-  if (explanation.progress) out.key("tried").number(static_cast<std::int64_t>(*explanation.progress * 100));
-  return out.close('}').take();
+std::string LiveRun::rival(const Json& question) const {
+  Player player(
+      scenario_in(Json(question).add("file", draft_.path()).add("text", draft_.text_for(draft_.path())))
+          .blueprint,
+      kPageLimits);
+  return ReplayJson().open('{').key("run").value(to_page_data(make_replay(player, {}))).close('}').take();
 }
 
 std::string LiveRun::save(const Json& question) const {
-  const Asked asked = read(question);
+  const AskedScenario asked = scenario_in(question);
   const std::string name = name_by_hand(asked.draft.path());
   return ReplayJson()
       .open('{')
@@ -364,7 +227,7 @@ std::string LiveRun::save(const Json& question) const {
 }
 
 std::string LiveRun::fingerprint(const Json& question) const {
-  const Asked asked = read(question);
+  const AskedScenario asked = scenario_in(question);
   Simulation simulation(asked.blueprint);
   simulation.run();
   ReplayJson out;

@@ -9,6 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include "gui/model/builder/result_explainer.hpp"
+#include "gui/model/builder/seed_study.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/playback/explain.hpp"
 #include "gui/model/playback/player.hpp"
@@ -34,37 +36,36 @@ class LiveRun {
   ///   it would take: {"takes"}, in seconds. With {"links": true} the answer also has {"linked"}: the
   ///   scenario's text for a link, without the user's comments. {"unsaved": true} says that the user has no
   ///   file with this text. The run's command then names the file of `save`.
-  /// - deeds: {"nodes": [0, 2], "at", "after"}: what can be done to them there, as [{"says", "step"}];
-  /// `after` is
-  ///   how many steps were done by hand before.
-  /// - why: {"line"} or {"expected"}, a position in the run's lists. Answers with {"lines"}, each as
-  ///   [kind, time, text, cell…]. While the answer has {"tried"}, in percent, it is not final: ask again with
-  ///   {"tries": true} to continue the work.
+  /// - setup: a scenario as for run: its "setup" alone, without a run.
+  /// - rival: the {"run"} of the last scenario with further "sets". Other questions stay about the last run.
+  /// - why: {"line"} or {"expected"}, a position in the run's lists, or {"result": true}. Answers with
+  /// {"lines"}, each as
+  ///   [kind, time, text, cell…], with {"steps"}, and perhaps a {"remedy"}. While the answer has {"tried"},
+  ///   in percent, it is not final: ask again with {"tries": true} to continue the work.
+  /// - picture: the "kind" scene, animation or diagram. A diagram takes the subject of why, a "period" and
+  /// "nodes".
   /// - save: a scenario as for run: {"name", "text"}, a file that anybody can run.
-  /// - build: a scenario as for run, and one of the texts "recipe", "nodes" and "alternative". Answers with
-  /// the
-  ///   edited scenario and the start of its first fault: {"text", "at"}.
-  /// - form: a scenario as for run, the "open" sections, the "chosen" nodes and "at": the builder's {"rows"}.
-  /// build takes the same, with a "row" and its "value".
-  /// - open: the "name" of a recipe or of a generated scenario: its {"text"}, and the start of its fault,
-  /// {"at"}.
+  /// - open, form, build, endings, lengths: see live_run_build.hpp.
+  /// - settings, study: see live_study.hpp.
   /// - cluster: see LiveCluster. The step "read" begins another cluster.
-  /// - endings: a scenario as for run: {"rows", "caveat"}, with a row for each strategy.
   /// - fingerprint: a scenario as for run: {"fingerprint", "events", "hash"}.
   ///
   /// In a scenario with {"replaces": true}, the steps switch off the faults of the text.
   ///
-  /// {"problems"} says what is wrong with a scenario, {"trouble"} what went wrong with the program. Throws
-  /// nothing.
+  /// {"problems"} says what is wrong with a scenario, at its {"line"}, and {"trouble"} what went wrong with
+  /// the program. Throws nothing.
   std::string answer(std::string_view question);
 
  private:
   std::string run(const Json& question);
-  std::string deeds(const Json& question);
+  std::string rival(const Json& question) const;
+  // live_run_why.cpp. These require a run.
   std::string why(const Json& question);
-  std::string diagram(const Json& question);
-  /// Requires a run.
+  std::string picture(const Json& question);
+  sequence::Sequence diagram(const Json& question);
   Explainer& explainer();
+  builder::ResultExplainer& result_explainer();
+
   std::string save(const Json& question) const;
   std::string fingerprint(const Json& question) const;
 
@@ -75,6 +76,10 @@ class LiveRun {
   std::optional<Outcome> outcome_;
   /// Made when somebody asks why.
   std::unique_ptr<Explainer> explainer_;
+  std::optional<builder::ResultExplainer> result_explainer_;
+  /// The scenario of the last run.
+  Draft draft_;
+  std::optional<builder::SeedStudy> study_;
 };
 
 }  // namespace netsplit::gui

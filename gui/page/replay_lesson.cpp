@@ -10,6 +10,7 @@
 #include "gui/page/replay_page.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/course/words.hpp"
+#include "sim/report/numbers/numbers.hpp"
 #include "sim/report/typed_answer.hpp"
 #include "sim/words/words.hpp"
 
@@ -110,11 +111,39 @@ void write_question(const Replay& replay, const Bookmark& bookmark, ReplayJson& 
   out.close('}');
 }
 
+void write_result(const Lesson& lesson, ReplayJson& out) {
+  const RunResult& result = lesson.result;
+  out.key("result").open('{').key("lead").text(result.lead).key("rest").text(result.rest);
+  out.key("isBad").number(result.is_bad ? 1 : 0).key("hasReason").number(result.has_reason() ? 1 : 0);
+  out.key("isExpectation").number(result.expectation ? 1 : 0);
+  if (lesson.numbers && lesson.numbers->total.not_ok > 0)
+    write_track(builder::requests_track(*lesson.numbers), out.key("requests"));
+  out.close('}');
+}
+
 }  // namespace
+
+void write_track(const builder::Track& track, ReplayJson& out) {
+  out.open('{').key("name").text(track.title).key("bars").open('[');
+  for (const builder::Track::Bar& bar : track.bars) {
+    out.open('{')
+        .key("begin")
+        .time(bar.period.begin)
+        .key("end")
+        .time(bar.period.end)
+        .key("says")
+        .text(bar.says);
+    out.key("tone").text(bar.tone == Paint::none ? "none" : kPaints[static_cast<std::size_t>(bar.tone)].name);
+    out.key("step").number(static_cast<std::int32_t>(bar.step.value)).close('}');
+  }
+  out.close(']').close('}');
+}
 
 void write_lesson(const Replay& replay, ReplayJson& out) {
   write_lines(replay.lesson, out);
   write_conditions(replay.lesson, out);
+  // A page that stops early must not show what comes later.
+  if (replay.options.until.value_or(kForever) >= replay.blueprint->end()) write_result(replay.lesson, out);
   out.key("stops").open('[');
   for (std::size_t b = 0; b < replay.bookmarks.size(); ++b) {
     const Bookmark& bookmark = replay.bookmarks[b];

@@ -373,30 +373,39 @@ std::string to_html(const Replay& replay) {
                               ? replay.blueprint->scenario.called().in(replay.options.language)
                               : replay.options.title;
   const bool in_folder = is_in_folder(replay);
-  return fill_page(replay_markup(),
-                   {{"lang", replay.options.language == Language::spanish ? "es" : "en"},
-                    {"title", html_text(own)},
-                    {"policy", std::string(in_folder             ? kFolderPolicy
-                                           : replay.options.live ? kLivePolicy
-                                                                 : kRecordedPolicy)},
-                    {"style", in_folder ? fmt::format("<link rel=\"stylesheet\" href=\"{}\">", kStyleFile)
-                                        : fmt::format("<style>{}</style>", with_paints(replay_style()))},
-                    {"data", to_page_data(replay)},
-                    {"made", made_of(replay)},
-                    {"course", replay.options.course.empty() ? "null" : replay.options.course},
-                    {"home", in_folder ? "<a id=\"home\" href=\"index.html\" data-label=\"home\">⌂</a>" : ""},
-                    {"engine", engine_of(replay)},
-                    {"script", in_folder ? fmt::format("<script src=\"{}\"></script>", kScriptFile)
-                                         : fmt::format("<script>{}</script>", replay_script())}});
+  return fill_page(
+      replay_markup(),
+      {{"lang", replay.options.language == Language::spanish ? "es" : "en"},
+       {"title", html_text(own)},
+       {"policy", std::string(in_folder             ? kFolderPolicy
+                              : replay.options.live ? kLivePolicy
+                                                    : kRecordedPolicy)},
+       {"style", in_folder ? fmt::format("<link rel=\"stylesheet\" href=\"{}\">", kStyleFile)
+                           : fmt::format("<style>{}</style>", with_paints(replay_style()))},
+       {"data", to_page_data(replay)},
+       {"made", made_of(replay)},
+       {"course", replay.options.course.empty() ? "null" : replay.options.course},
+       {"home", in_folder ? R"(<a id="home" class="logo" href="index.html" data-label="home"></a>)"
+                          : R"(<span class="logo"></span>)"},
+       {"engine", engine_of(replay)},
+       {"script", in_folder ? fmt::format("<script src=\"{}\"></script>", kScriptFile)
+                            : fmt::format("<script>{}</script>", replay_script())}});
+}
+
+void write_picture(const UserText& svg, const UserText& says, ReplayJson& out) {
+  out.open('{').key("svg").literal(svg).key("says").text(says).key("dark").open('{');
+  for (const auto& paint : kPaints)
+    out.key(fmt::format("#{:06x}", paint.light)).text(fmt::format("#{:06x}", paint.dark));
+  out.close('}').close('}');
+}
+
+void write_slides(const pictures::Slides& slides, ReplayJson& out) {
+  write_picture({to_svg(slides, Language::english), to_svg(slides, Language::spanish)}, slides.title, out);
 }
 
 void write_diagram(const sequence::Sequence& diagram, ReplayJson& out) {
   const auto svg = [&](Language language) { return to_svg(slides_of(diagram, language), language); };
-  out.open('{').key("svg").literal({svg(Language::english), svg(Language::spanish)});
-  out.key("says").text(diagram.title).key("dark").open('{');
-  for (const auto& paint : kPaints)
-    out.key(fmt::format("#{:06x}", paint.light)).text(fmt::format("#{:06x}", paint.dark));
-  out.close('}').close('}');
+  write_picture({svg(Language::english), svg(Language::spanish)}, diagram.title, out);
 }
 
 }  // namespace netsplit::gui

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "gui/model/builder/tracks.hpp"
 #include "gui/page/replay.hpp"
 #include "gui/page/replay_json.hpp"
 
@@ -20,7 +21,12 @@ std::string to_page_data(const Replay& replay);
 /// What happened and why, the conditions, and the stops with their questions, as keys of an open object.
 void write_lesson(const Replay& replay, ReplayJson& out);
 
-/// Writes an object with the keys of the chart: `svg`, `says` and `dark`.
+/// Writes {"name", "bars"}. A bar is {"begin", "end", "says", "tone", "step"}.
+void write_track(const builder::Track& track, ReplayJson& out);
+
+// These write an object with the keys of the chart: `svg`, `says` and `dark`.
+void write_picture(const UserText& svg, const UserText& says, ReplayJson& out);
+void write_slides(const pictures::Slides& slides, ReplayJson& out);
 void write_diagram(const sequence::Sequence& diagram, ReplayJson& out);
 
 /// The command that repeats a replay's run.

@@ -23,12 +23,14 @@ void write_scene_path(const scenes::Path& path, ReplayJson& out) {
 }
 
 /// `opened_by`: the shape shows only while the card of that node is open.
-std::string shape_json(const scenes::Shape& shape, NodeId opened_by = kNobody) {
+std::string shape_json(const scenes::Shape& shape, NodeId opened_by = kNobody, bool stays_bright = true) {
+  constexpr std::int32_t kOfAllNodes = -2;
   using Kind = scenes::Shape::Kind;
   ReplayJson out;
   const auto number = [&](auto... values) { (out.number(static_cast<std::int64_t>(values)), ...); };
   out.open('[');
-  number(shape.kind, shape.depth, static_cast<std::int32_t>(opened_by.value), shape.ink);
+  number(shape.kind, shape.depth, static_cast<std::int32_t>(opened_by.value),
+         stays_bright ? kOfAllNodes : static_cast<std::int32_t>(shape.node.value), shape.ink);
   write_tenths({shape.box.x, shape.box.y, shape.box.width, shape.box.height}, out);
   if (shape.kind == Kind::text) {
     number(shape.lettering.is_bold, shape.lettering.align, shape.lettering.is_struck);
@@ -105,7 +107,8 @@ void ReplayScenes::take(Film& film, const Moment& moment) {
   std::vector<std::int64_t> now(film.changes.size(), -1);
   const auto add = [&](const scenes::Shapes& shapes, NodeId opened_by) {
     for (const scenes::Shape& shape : shapes) {
-      const std::uint32_t number = film.shapes.number_of(shape_json(shape, opened_by));
+      const std::uint32_t number =
+          film.shapes.number_of(shape_json(shape, opened_by, film.scene.stays_bright(shape)));
       if (number == now.size()) now.emplace_back();
       now[number] = texts_.number_of(text_json(shape.text, shape.stressed));
       if (shape.kind == scenes::Shape::Kind::icon) icons_.insert(shape.icon);

@@ -2,6 +2,7 @@
 
 #include <emscripten/emscripten.h>
 
+#include "gui/page/replay_page.hpp"
 #include "sim/labs/attempt.hpp"
 #include "sim/programs/load.hpp"
 
@@ -9,6 +10,20 @@ EM_JS(void, post_to_page, (const char* json), { postMessage(UTF8ToString(json));
 
 namespace netsplit {
 namespace {
+
+/// Sends the data of the run page. The feedback is complete without it, so an error only leaves it out.
+void post_failing_run(const std::string& program, const std::string& scenario) try {
+  gui::Draft draft("lab.json", json_or_text(scenario), {});
+  draft.use_programs(programs::start_programs(
+      labs::commands_of(labs::read_lab("lab.json"), programs::command_for(program)), {}));
+  Problems problems;
+  const auto blueprint = draft.blueprint(problems);
+  if (!blueprint) throw BadInput(std::move(problems));
+  gui::Player player(blueprint);
+  post_to_page(("{\"run\":" + gui::to_page_data(gui::make_replay(player, {})) + "}").c_str());
+} catch (const std::exception&) {
+  post_to_page(R"({"run": null})");
+}
 
 Json attempt_lab(const std::string& program, std::uint64_t seed, Language language) try {
   // By Phase.
@@ -24,6 +39,8 @@ Json attempt_lab(const std::string& program, std::uint64_t seed, Language langua
   Json answer{{"score", attempt.score.in(language)}};
   if (!attempt.feedback) return answer;
   for (const UserText& sentence : attempt.feedback->verdict) answer["verdict"].push(sentence.in(language));
+  // After an error of the program, there is neither a diagram nor a run.
+  if (!attempt.feedback->diagram.empty()) answer.add("scenario", attempt.feedback->scenario);
   return answer.add("events", attempt.feedback->events)
       .add("allEvents", attempt.feedback->all_events)
       .add("diagram", attempt.feedback->diagram);
@@ -43,7 +60,7 @@ Json attempt_lab(const std::string& program, std::uint64_t seed, Language langua
 /// The current folder has lab.json and its files, and the program as program.py.
 extern "C" EMSCRIPTEN_KEEPALIVE void netsplit_lab(unsigned seed, bool is_spanish) {
   using namespace netsplit;
-  post_to_page(
-      to_json_text(attempt_lab("program.py", seed, is_spanish ? Language::spanish : Language::english))
-          .c_str());
+  const Json answer = attempt_lab("program.py", seed, is_spanish ? Language::spanish : Language::english);
+  post_to_page(to_json_text(answer).c_str());
+  if (const Json* const scenario = answer.find("scenario")) post_failing_run("program.py", scenario->text());
 }

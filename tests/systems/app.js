@@ -53,7 +53,13 @@ async function drive({ cases, link, fingerprint, scenario, programs, otherOrigin
       await until(() => !by("result").hidden);
       if (source.startsWith("while")) setTimeout(() => by("stop").click(), 5000);
       await until(() => by("stop").disabled);
-      shown.push({ verdict: by("verdict").textContent, events: by("events").textContent });
+      const outcome = () => by("frame").firstChild?.contentDocument.querySelector("body:not(.opening) #outcome")?.textContent;
+      if (!by("diagram").hidden) {
+        await until(() => !by("watch").hidden);
+        by("watch").click();
+        await until(outcome);
+      }
+      shown.push({ verdict: by("verdict").textContent, events: by("events").textContent, outcome: outcome() });
     }
     return shown;
   }
@@ -91,22 +97,46 @@ const server = http.createServer(async (request, response) => {
   if (request.url === "/drive.js")
     return response.end(`(${drive})(${JSON.stringify(task)}).catch(String).then((seen) => fetch("seen", {method: "POST", body: JSON.stringify(seen)}))`);
   if (request.url === "/seen") return response.end(String(server.emit("seen", await require("stream/consumers").json(request))));
+  if (request.url.startsWith("/seen?")) {
+    server.emit("seen", decodeURIComponent(request.url.slice("/seen?".length)));
+    return response.writeHead(204).end();
+  }
   asked.push(request.method + " " + request.url);
   return fs.readFile(path.join(there, "site", request.url), (_, bytes) => response.end(bytes));
 });
 const addressOf = (listening) => `http://127.0.0.1:${listening.address().port}/`;
 
-async function inNewProfile(wanted) {
+async function inNewProfile(wanted, address = addressOf(server)) {
   task = wanted;
   const profile = fs.mkdtempSync(path.join(there, "profile-"));
   const [command, ...words] = browser === "firefox" ? ["firefox-esr", "--headless", "--no-remote", "--profile", profile]
     : ["chromium", "--headless", "--no-sandbox", "--disable-background-networking", "--remote-debugging-port=0", "--user-data-dir=" + profile];
-  const child = spawn(command, [...words, addressOf(server)], { stdio: "ignore", detached: true, env: { ...process.env, HOME: there } });
+  const child = spawn(command, [...words, address], { stdio: "ignore", detached: true, env: { ...process.env, HOME: there } });
   try {
     return (await once(server, "seen", { signal: AbortSignal.timeout(1200e3) }))[0];
   } finally {
     process.kill(-child.pid, "SIGKILL");
   }
+}
+
+/** Pages on a disk cannot be driven from a frame. So two of them get a script, and the second one reports its heading. */
+function dropSheetOnDisk() {
+  const disk = path.join(there, "disk");
+  fs.cpSync(path.join(there, "site"), disk, { recursive: true });
+  const append = (file, script, value) => fs.appendFileSync(path.join(disk, file), `(${script})(${JSON.stringify(value)});`);
+  append("netsplit-app.js", (sheet) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([sheet], "sheet.json"));
+    document.dispatchEvent(Object.assign(new Event("drop"), { dataTransfer }));
+  }, fs.readFileSync(path.join(home, "tests/data/class/sheet.json"), "utf8"));
+  append("course/netsplit-syllabus.js", (address) => {
+    const timer = setInterval(() => {
+      if (!document.getElementById("hand-in")) return;
+      clearInterval(timer);
+      location.href = address + encodeURIComponent(document.querySelector("h1").textContent + " " + location.hash);
+    }, 100);
+  }, addressOf(server) + "seen?");
+  return inNewProfile(null, "file://" + path.join(disk, "index.html"));
 }
 
 function nativeReport(...words) {
@@ -121,6 +151,7 @@ async function main() {
   const written = call("page", "--app", "--python", path.join(home, "tests/data/class"), "-o", path.join(there, "site"));
   assert.equal(written.status, 0, written.stderr);
   await Promise.all([server, other].map((one) => once(one.listen(0, "127.0.0.1"), "listening")));
+  assert.match(await dropSheetOnDisk(), /^week-1: Ana Ruiz #assignment=open&lang=e.$/);
   const dropped = (file) => [path.basename(file), fs.readFileSync(file, "base64")];
   const packed = (name, bytes) => [name + ".gz", zlib.gzipSync(bytes).toString("base64")];
   const conf = path.join(home, "tests/data/night/application.conf"), yaml = path.join(home, "tests/data/databases/patroni.yml");
@@ -172,6 +203,7 @@ async function main() {
   fs.writeFileSync(path.join(there, "cart.py"), wrong);
   assert.equal(endless.verdict, "Stopped.");
   assert.match(failed.verdict, /Passed 4 of 5/);
+  assert.match(failed.outcome, /not met/);
   assert(failed.events && call("lab", "cart", "--stage", "5", "--program", `python3 ${there}/cart.py`, "-o", there).stdout.includes(failed.events));
   assert.match(refused.verdict, /program.py:4/);
 

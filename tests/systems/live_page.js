@@ -5,7 +5,7 @@ const fs = require("fs"), http = require("http"), { spawn } = require("child_pro
 const [file, browser, ...words] = process.argv.slice(2);
 const LONGEST = 600_000;
 
-/** Within the page: draws a line across the network, and waits for another run. */
+/** Within the page: draws a line across the network, and plays the explanation of the new run. */
 async function read() {
   const by = (id) => document.getElementById(id);
   const until = async (is) => {
@@ -14,7 +14,8 @@ async function read() {
   const before = by("run-line").textContent;
   // WebKit can run scripts before its window has a size. The map then still has the default size of a canvas.
   await until(() => by("map").getBoundingClientRect().height > 150);
-  by("change").click();
+  by("build").click();
+  await until(() => by("form-rows").children.length);
   await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
   const box = by("map").getBoundingClientRect();
   const point = (type, share) => by("map").dispatchEvent(new PointerEvent(type, {
@@ -23,8 +24,15 @@ async function read() {
   point("pointerdown", 0.02);
   point("pointermove", 0.98);
   point("pointerup", 0.98);
-  await until(() => by("run-line").textContent !== before || !by("complaint").hidden || by("kept").textContent);
-  const says = [navigator.userAgent, before, by("run-line").textContent, by("complaint").textContent + by("kept").textContent];
+  await until(() => by("run-line").textContent !== before || !by("complaint").hidden);
+  // The second step of Why? moves the playhead on.
+  by("why").click();
+  await until(() => (by("why-steps") && !document.querySelector(".tried")) || !by("complaint").hidden);
+  await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
+  const first = Number(by("playhead").value);
+  document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));
+  await until(() => Number(by("playhead").value) > first || !by("complaint").hidden);
+  const says = [navigator.userAgent, before, by("run-line").textContent, by("complaint").textContent];
   await fetch("/says", { method: "POST", body: JSON.stringify(says) });
 }
 

@@ -16,6 +16,7 @@ const addressOf = async (scenario) => "run.html#open=&do=" + (await packedForLin
 
 function showTexts() {
   showSiteTexts();
+  element("find").placeholder = element("find").title = text("find");
   palette.clear();
   element("cards").replaceChildren(...site.cards.map((card) => cardOf(card, site.language)));
   for (const { flag, label } of app.fields) element("fields").elements[flag].previousSibling.textContent = pick(label);
@@ -80,11 +81,11 @@ async function conclude(crew) {
 async function examine(cluster, crew) {
   const ask = await crew.first, { system, files, flags } = cluster;
   const input = await ask({ step: "read", ...(files ? { paths: await storeFiles(files, ask) } : { system, values: cluster.values }) });
-  if (input.isSheet) {
-    sessionStorage.setItem("netsplit sheet", await files[0].blob.text());
-    return location.replace(inLanguage("course/index.html#dropped"));
+  if (input.isSheet || input.isScenario) {
+    // Pages on a disk may share no storage. The next page removes the file from its address at once.
+    const packed = await packedForLink({ file: files[0].path.split("/").pop(), text: await textOfFile(files[0].blob) });
+    return location.replace(inLanguage((input.isSheet ? "course/index.html#" : "run.html#open=&") + "dropped=" + packed));
   }
-  if (input.scenario) return location.replace(inLanguage(await addressOf(input.scenario)));
   const shared = { system, values: (cluster.values = input.values), flags };
   if (!app.fields.length) showFields(input.fields);
   if (system || shared.values) history.replaceState(null, "", inLanguage("#ask=" + (await packedForLink(shared))));
@@ -175,6 +176,10 @@ for (const input of ["files", "folder"].map(element))
     leaveStart({ files: chosenFiles(input.files), flags: {} });
     input.value = "";
   });
+element("search").addEventListener("submit", (event) => {
+  event.preventDefault();
+  location.href = inLanguage("scenarios.html#" + new URLSearchParams({ find: element("find").value }));
+});
 element("fields").addEventListener("submit", (event) => {
   event.preventDefault();
   const given = [...event.target.querySelectorAll("input")].filter((input) => (input.type === "checkbox" ? input.checked : input.value.trim()));

@@ -44,10 +44,8 @@ function openSheet(content) {
 
 /** The start page of the application passes on a sheet that was dropped there. */
 function openDroppedSheet() {
-  const content = new URLSearchParams(location.hash.slice(1)).has("dropped") && sessionStorage.getItem("netsplit sheet");
-  if (!content) return;
-  sessionStorage.removeItem("netsplit sheet");
-  openSheet(content);
+  const packed = progress.takeFromAddress("dropped");
+  if (packed) valueInLink(packed).then((file) => openSheet(file.text), () => alert(text("noHandout")));
 }
 
 /** @returns {HTMLElement[]} */

@@ -1,83 +1,116 @@
-// The small builder of a live page: a recipe, the number of nodes, and the ending with every strategy.
+// The tab Build: the systems to begin with, the edits, and the ending with every strategy.
 
 const building = {
-  /**
-   * The run whose endings were asked for last, and the answer.
-   * @type {Made}
-   */
+  /** @type {Made} The run whose endings were asked for last. */
   asked: null,
   /** @type {any} */
   endings: null,
+  /** @type {any} The track "if it ends here". */
+  lengths: null,
+  /** The step that this track is about. */
+  step: 0,
+  /** @type {Both | null} What the last edit has to say. */
+  notice: null,
+  isDragging: false,
 };
 
 /**
- * The simulator edits the scenario, with all earlier changes in it.
- * @param {{recipe?: string, alternative?: string, row?: string, chosen?: number[], value?: string}} edit
+ * Shows a notice above the scene. Without one, that line has the run's warning or a hint.
+ * @param {Both | null} notice
+ * @param {() => void} [keepBoth]
  */
-async function build(edit) {
-  let at = 0, notice = ["", ""];
+function tell(notice, keepBoth) {
+  building.notice = notice;
+  Object.assign(element("keep-both"), { hidden: !keepBoth, onclick: keepBoth });
+  showNotice();
+}
+
+function showNotice() {
+  const [notice, warning] = [building.notice, live.timeline?.warning].map((words) => (words ? pick(words) : ""));
+  const hint = gesture.tool !== SELECT_TOOL ? "pressNode" : gesture.chosen.size ? "pressTool" : warning ? "" : "howToCut";
+  element("kept").replaceChildren(notice || (hint && text(hint)), " ", made("span", "bad", warning));
+}
+
+/**
+ * The simulator edits the scenario, with all earlier changes in it.
+ * @param {Record<string, any>} edit see gui/page/live_run_build.hpp
+ * @param {Made} [from] default: the present scenario
+ * @returns {Promise<boolean>} whether there is another run now
+ */
+async function build(edit, from) {
+  /** @type {any} */
+  let answer;
   const isBuilt = await change(async (before) => {
-    const answer = await ask({ ask: "build", ...before, ...edit });
+    from ??= before;
+    answer = await ask({ ask: "build", ...from, ...edit });
     complain(answer.problems || answer.trouble);
-    ({ at, notice } = answer);
-    const file = edit.recipe ? edit.recipe + ".json" : before.file;
-    return answer.text ? { ...untouched, file, text: answer.text } : null;
+    return answer.text ? { ...untouched, file: edit.recipe ? edit.recipe + ".json" : before.file, text: answer.text } : null;
   });
-  if (isBuilt) element("kept").textContent = pick(notice);
-  if (!isBuilt || !edit.recipe) return;
-  element("endings").open = true;
-  chooseSpeed();
-  halt(at);
+  if (!isBuilt) return false;
+  tell(answer.notice, answer.replaces ? () => build({ ...edit, keeps: true }, from) : undefined);
+  if (edit.recipe) chooseSpeed();
+  if (edit.recipe || edit.verb) halt(answer.at);
+  return true;
 }
 
-/// In a system that the reader has built, a drawn cut replaces the fault without a question.
-const isBuiltHere = () => live.setup.build.recipes.some(([, , isUsed]) => isUsed);
-
-function showBuilder() {
-  const form = live.setup.build;
-  const [used] = form.recipes.find(([, , isUsed]) => isUsed) || [""];
-  const recipes = form.recipes.map(([name, title]) => [name, pick(title)]);
-  const count = typedField(String(form.nodes), (value) => build({ ...formState(), chosen: [], row: form.nodesRow, value }));
-  Object.assign(count, { type: "number", min: "1" });
-  renew(element("system"), [
-    labelled(text("system"), chooser(used ? recipes : [["", text("thisScenario")], ...recipes], used, (recipe) => build({ recipe }))),
-    labelled(text("nodes"), count),
-  ]);
-  element("replacing").hidden = !form.faults || !live.now.steps.length;
-  element("replaces").checked = live.now.replaces;
-  element("endings").hidden = !form.hasChoice;
+async function showBuilder() {
+  if (!isBuilding() || !(await prepare())) return;
+  element("undo").disabled = !live.past.length;
+  element("redo").disabled = !live.future.length;
+  element("recipes").hidden = gesture.chosen.size > 0;
+  renew(element("recipes"), live.setup.build.recipes.map(([recipe, title, icon, isUsed]) =>
+    Object.assign(buttonFor(icon, pick(title), () => build({ recipe }), isUsed > 0), { name: recipe })));
+  showTools();
+  showNotice();
+  showDifference();
   showForm();
+  runEndings();
   showEndings();
+  layOut();
 }
 
-function endingRow({ name, label, chosen, brief, detail, tone }) {
-  const button = made("button", "ending");
-  button.type = "button";
-  button.setAttribute("aria-pressed", String(chosen === 1));
-  button.append(made("b", "", pick(label)), made("span", "tone-" + tone, pick(brief)), made("small", "", pick(detail)));
-  button.addEventListener("click", () => build({ alternative: name }));
+/** The rows of the time bar. One is kept free for the slow track, so that the scene does not move. */
+function builtRows() {
+  const MOST_ROWS = 8, { steps: own, effects } = live.timeline;
+  const others = [building.lengths ?? { name: ["", ""], bars: [] }, ...effects];
+  return [...own.map((track) => ({ ...track, kind: "fault" })), ...others.map((track) => ({ ...track, kind: "wrong" }))].slice(0, MOST_ROWS);
+}
+
+/** @param {{name: string, label: Both, chosen: number, brief: Both, detail: Both, tone: string, running: number[]}} ending */
+function endingRow({ name, label, chosen, brief, detail, tone, running }) {
+  const MOST_DOTS = 9, button = buttonFor("ending", "", () => build({ alternative: name }), chosen === 1);
+  const dots = made("small", "", running.length <= MOST_DOTS ? running.map((runs) => (runs ? "●" : "○")).join("") : "");
+  dots.title = text("dots");
+  button.append(made("b", "", pick(label)), made("span", "tone-" + tone, pick(brief)), made("small", "", spoken(pick(detail))), dots);
   return button;
 }
 
-/// The strategies run only while their list is open: it would give away the answers of a lesson.
-async function showEndings() {
-  const list = element("ending-rows"), now = live.now;
-  if (!element("endings").open || element("endings").hidden) return;
-  if (building.asked !== now) {
-    building.asked = now;
-    list.setAttribute("aria-busy", "true");
-    const answer = await ask({ ask: "endings", ...now });
-    if (building.asked !== now) return;
-    building.endings = answer.rows ? answer : null;
-    if (!answer.rows) building.asked = null;
-    list.removeAttribute("aria-busy");
-  }
-  renew(list, building.endings ? building.endings.rows.map(endingRow) : []);
-  element("ending-caveat").textContent = building.endings ? pick(building.endings.caveat) : "";
+function showEndings() {
+  const endings = isQuestionOpen() ? null : building.endings, isBusy = element("ending-rows").hasAttribute("aria-busy");
+  element("endings").hidden = endings?.rows.length === 0;
+  element("ending-setting").textContent = isQuestionOpen() ? text("outcomeLater") : isBusy || !endings ? text("running") : text("oneRunEach", endings.setting);
+  renew(element("ending-rows"), endings ? endings.rows.map(endingRow) : []);
+  element("ending-caveat").textContent = endings && !isBusy ? pick(endings.caveat) : "";
 }
 
-function beginBuilder() {
-  element("forms").addEventListener("toggle", showForm);
-  element("endings").addEventListener("toggle", showEndings);
-  element("replaces").addEventListener("change", () => change(({ replaces }) => ({ replaces: !replaces })));
+async function runEndings() {
+  const { now } = live;
+  if (building.asked === now) return;
+  Object.assign(building, { asked: isQuestionOpen() ? null : now, lengths: null });
+  batchEngine.cancel();
+  if (!building.asked) return;
+  element("ending-rows").setAttribute("aria-busy", "true");
+  const endings = await batchEngine.ask({ ask: "endings", ...now });
+  if (building.asked !== now) return;
+  if (!endings.rows) return (building.asked = null), complain(endings.trouble);
+  building.endings = endings;
+  element("ending-rows").removeAttribute("aria-busy");
+  showEndings();
+  const faultBars = live.timeline.steps.flatMap(({ bars }) => bars).filter(({ tone }) => tone === "harm");
+  const bar = faultBars.find(({ step }) => step === building.step) ?? faultBars[0];
+  const lengths = bar ? await batchEngine.ask({ ask: "lengths", ...now, step: bar.step }) : {};
+  if (building.asked !== now) return;
+  if (lengths.isStopped) building.asked = null;
+  building.lengths = lengths.bars?.length ? lengths : null;
+  layOut();
 }

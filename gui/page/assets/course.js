@@ -21,6 +21,7 @@ function show() {
   document.documentElement.lang = at ? "es" : "en";
   document.getElementById("says").textContent = says[at];
   document.getElementById("find-label").textContent = words.find[at];
+  document.getElementById("home").setAttribute("href", "index.html#lang=" + document.documentElement.lang);
   field.placeholder = words.find[at];
   for (const button of switches)
     button.setAttribute("aria-pressed", String((button.dataset.language === "es") === (at === 1)));
@@ -55,6 +56,7 @@ for (const button of switches)
     at = button.dataset.language === "es" ? 1 : 0;
     show();
   });
+field.value = new URLSearchParams(location.hash.slice(1)).get("find") ?? field.value;
 field.addEventListener("input", show);
 field.addEventListener("keydown", (event) => {
   const found = /** @type {HTMLElement | null} */ (document.querySelector(".card"));

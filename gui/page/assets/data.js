@@ -79,12 +79,13 @@ const CUT = 0;
 /// All steps of the timeline that happened, and those that are trouble; others end it, or are what people do.
 const FAULT = 0;
 let steps, faults;
-let nodes, looks, stateBadges, states, sides, absences, marks, happened, happenedTimes, stops, stopTimes;
+let nodes, looks, stateBadges, states, absences, marks, happened, happenedTimes, stops, stopTimes;
 /// What should not have been, each with the times [from, until] at which it was.
 let conditions;
 /// Who is asked what comes next is not shown it.
 let hidesAhead;
-let messages, sentTimes, longest;
+/** @type {Traffic} */
+let traffic;
 /// By name: how many there are.
 let kindCounts;
 
@@ -97,8 +98,6 @@ function takeData(data) {
     { at: f[i], status: f[i + 1], view: f[i + 2] }))));
   stateBadges = run.badgeChanges.map((flat) => lasting(rows(flat, 2, (f, i) => ({ at: f[i], content: f[i + 1] }))));
   states = run.states.map((flat) => rows(flat, 2, (f, i) => ({ at: f[i], state: f[i + 1] })));
-  sides = lasting(run.sides.map(([at, sideOf, walls]) => (
-    { at, sideOf, walls: rows(walls, 3, (f, i) => ({ from: f[i], to: f[i + 1], kind: f[i + 2] })) })));
   steps = run.steps.map(([title, scope, begin, end, nature, byHand]) => (
     { title, scope, begin, end: end < 0 ? Infinity : end, nature, isByHand: byHand > 0 }));
   faults = steps.filter((step) => step.nature === FAULT);
@@ -115,32 +114,43 @@ function takeData(data) {
   stops = isOwnRun() ? [] : run.stops.filter((stop) => stop.at >= run.from && stop.at <= run.until);
   stopTimes = stops.map((stop) => stop.at);
   hidesAhead = stops.some((stop) => stop.question);
-  takeMessages();
-}
-
-function takeMessages() {
-  messages = /** @type {any[]} */ ([]);
-  longest = 0;
-  for (let i = 0, sent = 0; i < run.messages.length; i += 6) {
-    const [from, to, after, took, fate, name] = run.messages.slice(i, i + 6);
-    sent += after;
-    const [kind, , atTarget] = run.fates[fate];
-    messages.push({ from, to, sent, ended: took < 0 ? run.until + 1 : sent + took, fate, kind, atTarget, name, use: run.scenes.messageUses[i / 6] });
-    if (took > longest && kind !== "open") longest = took;
-  }
-  /// Messages so large that others wait behind them have a size.
-  for (const [i, bytes] of run.lorries) messages[i].bytes = bytes;
-  /// A message that has to wait has the time from its sending until then.
-  for (let i = 0; i < run.waiting.length; i += 2) messages[run.waiting[i]].waitsAfter = run.waiting[i + 1];
-  sentTimes = messages.map((m) => m.sent);
+  traffic = new Traffic(run);
   kindCounts = run.messageNames.map(() => 0);
-  for (const m of messages) ++kindCounts[m.name];
+  for (const m of traffic.messages) ++kindCounts[m.name];
 }
 
-/// Calls for each message that was sent by `until` and had not ended, nor faded, before `from`.
-function eachMessage(from, until, visit) {
-  const last = countUntil(sentTimes, until);
-  for (let i = countUntil(sentTimes, from - longest - 1); i < last; ++i)
-    if (messages[i].ended >= from) visit(messages[i]);
-}
+/** The messages of one run, and the walls that they meet. */
+class Traffic {
+  /** @param {any} data */
+  constructor(data) {
+    /** @type {any[]} */
+    this.messages = [];
+    this.longest = 0;
+    for (let i = 0, sent = 0; i < data.messages.length; i += 6) {
+      const [from, to, after, took, fate, name] = data.messages.slice(i, i + 6);
+      sent += after;
+      const [kind, , atTarget] = data.fates[fate];
+      this.messages.push({ from, to, sent, ended: took < 0 ? data.until + 1 : sent + took, fate, kind, atTarget, name, use: data.scenes.messageUses[i / 6] });
+      if (took > this.longest && kind !== "open") this.longest = took;
+    }
+    // Messages so large that others wait behind them have a size.
+    for (const [i, bytes] of data.lorries) this.messages[i].bytes = bytes;
+    // A message that has to wait has the time from its sending until then.
+    for (let i = 0; i < data.waiting.length; i += 2) this.messages[data.waiting[i]].waitsAfter = data.waiting[i + 1];
+    this.sentTimes = this.messages.map((m) => m.sent);
+    this.sides = lasting(data.sides.map(([at, sideOf, walls]) => (
+      { at, sideOf, walls: rows(walls, 3, (f, i) => ({ from: f[i], to: f[i + 1], kind: f[i + 2] })) })));
+  }
 
+  /**
+   * Visits each message that was sent by `until` and had not ended before `from`.
+   * @param {number} from
+   * @param {number} until
+   * @param {(message: any) => void} visit
+   */
+  each(from, until, visit) {
+    const last = countUntil(this.sentTimes, until);
+    for (let i = countUntil(this.sentTimes, from - this.longest - 1); i < last; ++i)
+      if (this.messages[i].ended >= from) visit(this.messages[i]);
+  }
+}

@@ -21,7 +21,7 @@ function made(tag, className, words) {
  * @param {HTMLElement[]} children
  */
 function renew(parent, children) {
-  const focusable = () => /** @type {HTMLElement[]} */ ([...parent.querySelectorAll("button, select, input")]);
+  const focusable = () => /** @type {HTMLElement[]} */ ([...parent.querySelectorAll("button, select, input, [tabindex]")]);
   const had = focusable().indexOf(/** @type {HTMLElement} */ (document.activeElement));
   parent.replaceChildren(...children);
   const now = focusable();

@@ -2,7 +2,7 @@
 
 /**
  * @param {string} name
- * @param {string} words
+ * @param {string | Blob} words
  * @param {string} type
  */
 function offerFile(name, words, type) {

@@ -20,7 +20,7 @@ const draftKey = () => "netsplit lab " + bench.lab.name;
 /** @param {string} source */
 function showCode(source) {
   if (code.value !== source) code.value = source;
-  element("numbers").textContent = code.value.split("\n").map((_, n) => n + 1).join("\n");
+  numberLines(code);
 }
 
 /** @param {string} source */
@@ -44,10 +44,12 @@ function keptCode() {
 
 /**
  * Ends the worker, and shows its result.
- * @param {{score?: string, verdict?: string[], events?: string, allEvents?: string, diagram?: string}} result
+ * @param {{score?: string, verdict?: string[], events?: string, allEvents?: string, diagram?: string, scenario?: string}} result
+ *   With a scenario, the worker still has to send its run.
  */
-function finishLab({ score = "", verdict = [], events = "", allEvents = "", diagram = "" }) {
-  bench.worker?.terminate();
+function finishLab({ score = "", verdict = [], events = "", allEvents = "", diagram = "", scenario = "" }) {
+  if (!scenario) bench.worker?.terminate();
+  element("watch").hidden = true;
   clearTimeout(bench.silence);
   element("stop").disabled = true;
   element("running").textContent = "";
@@ -69,6 +71,18 @@ function followLab({ phase, line }) {
   bench.silence = setTimeout(() => (element("running").textContent = text("silent")), LONG_SILENCE);
 }
 
+/** @param {object | null} run the data of the failing run, for the run page */
+function offerRun(run) {
+  bench.worker.terminate();
+  element("watch").hidden = !run;
+  element("watch").onclick = () => {
+    const frame = Object.assign(made("iframe"), { src: inLanguage("run.html#given"), title: text("watch") });
+    frame.onload = () => frame.contentWindow.postMessage(run, location.origin);
+    element("frame").replaceChildren(frame);
+    element("player").showModal();
+  };
+}
+
 async function startLab() {
   const address = hasEngine() && (await (bench.address ??= engineAddress()).catch(() => ""));
   finishLab({});
@@ -81,6 +95,7 @@ async function startLab() {
   bench.worker.onerror = ({ message }) => finishLab({ verdict: [text("noPython"), message] });
   bench.worker.onmessage = ({ data }) => {
     const news = JSON.parse(data);
+    if ("run" in news) return offerRun(news.run);
     return news.phase ? followLab(news) : finishLab(news.trouble ? { verdict: [pick(news.trouble)] } : news);
   };
   bench.worker.postMessage({ pyodide: new URL("pyodide/", location.href).href, seed: Number(element("seed").value), isSpanish: site.language === 1,
@@ -135,6 +150,5 @@ element("file").addEventListener("change", async ({ target }) => {
 });
 code.addEventListener("input", () => keepCode(code.value));
 code.addEventListener("keydown", pressInEditor);
-code.addEventListener("scroll", () => (element("numbers").scrollTop = code.scrollTop));
 window.addEventListener("hashchange", showLab);
 showLab();

@@ -37,7 +37,7 @@ const laneX = (t) => lanes.left + ((t - lanes.begin) / lanes.span) * (lanes.widt
 
 /// Moves the stretch that is shown so that t is in it.
 function followLanes(t, playing) {
-  const glides = playing && countUntil(sentTimes, lanes.begin + lanes.span) - countUntil(sentTimes, lanes.begin) < 2500;
+  const glides = playing && countUntil(traffic.sentTimes, lanes.begin + lanes.span) - countUntil(traffic.sentTimes, lanes.begin) < 2500;
   const last = run.until - lanes.span;
   if (lanes.span >= length) lanes.begin = run.from;
   else if (glides && t >= lanes.begin && t <= lanes.begin + lanes.span)
@@ -168,7 +168,7 @@ function drawGone(pen, from, to, y, thick, state) {
 function drawMessages(pen, end) {
   const paths = { ok: new Path2D(), open: new Path2D(), held: new Path2D(), lost: new Path2D(), crosses: new Path2D(), heads: new Path2D(), large: new Path2D() };
   let drawn = 0;
-  eachMessage(lanes.begin, end, (m) => {
+  traffic.each(lanes.begin, end, (m) => {
     ++drawn;
     const y = laneY(m.from), down = laneY(m.to);
     // What was lost at once is drawn half-way, a little to the right.

@@ -39,20 +39,20 @@ function toggleSigns() {
 /// Only what the run has is explained.
 function showLegends() {
   const any = (test) => looks.some((l) => l.items.some(test));
-  const has = (kind) => messages.some((m) => m.kind === kind);
+  const has = (kind) => traffic.messages.some((m) => m.kind === kind);
   const badges = scene.film ? sceneLegend() : [];
   const add = (when, draw, words) => when && badges.push(legendItem(draw, words));
   kinds.named = "";
   kinds.seen.clear();
   element("kinds").replaceChildren();
-  element("kinds").hidden = !messages.length || !showsKinds();
+  element("kinds").hidden = !traffic.messages.length || !showsKinds();
   badges.splice(MOST_LEGEND_ENTRIES - (showsKinds() ? 1 : 0));
   kinds.most = MOST_LEGEND_ENTRIES - badges.length;
   const ofMap = badges.length;
   // Where the rows of the time bar have no room for their names.
   for (const { name, kind } of barOf)
     add(true, (p) => {
-      p.fillStyle = colour({ fault: "--held", wrong: "--bad", step: "--accent" }[kind]);
+      p.fillStyle = colour({ fault: "--bad", wrong: "--paint-wait-soft" }[kind] ?? "--down");
       p.globalAlpha = kind === "fault" ? 0.5 : 1;
       p.fillRect(1, 5, 24, 6);
     }, pick(name));

@@ -122,6 +122,7 @@ function showCourse() {
   element("home").href = startPage();
   const title = pick(lesson.heading) + (lesson.tryNumber ? " · " + courseText("tryThis") : "");
   document.title = title + " · " + pick(course.title);
+  element("kind").textContent = pick(course.title);
   // The lesson's texts explain its settings. The heading names only those that the student has changed.
   element("title").textContent = pick(lesson.heading) + (pick(run.chosen) === pick(firstRun.chosen) ? "" : " · " + pick(run.chosen));
   // The description of a scenario or variant often tells the outcome that the lesson asks about.
@@ -140,7 +141,7 @@ function beginCourse() {
   if (resumes && Number.isFinite(work.t)) go(work.t, Number(work.nth) || 0);
   if (!lesson.tryNumber && (wanted === "results" || (resumes && work.results))) openResults(true);
   // These buttons act on the run, so it must be in sight before they do.
-  for (const id of ["change", "details"]) element(id).addEventListener("click", () => openResults(false), { capture: true });
+  for (const id of ["build", "compare", "details", "why"]) element(id).addEventListener("click", () => openResults(false), { capture: true });
   window.addEventListener("pagehide", keepWork);
   document.addEventListener("visibilitychange", keepWork);
   window.addEventListener("pageshow", (event) => {

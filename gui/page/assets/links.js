@@ -1,35 +1,13 @@
-// Packs values into an address, and unpacks compressed data.
+// Packs values and dropped files into an address, and shares it.
 
-/** Unit: characters, and bytes after unpacking. */
-const LONGEST_LINK = 8000, LARGEST_LINKED = 8e6;
-
-/**
- * Throws a RangeError as soon as the result exceeds `most` bytes.
- * @param {Blob} blob
- * @param {"gzip" | "deflate-raw"} format
- * @param {number} most
- */
-async function inflated(blob, format, most) {
-  const reader = blob.stream().pipeThrough(new globalThis["DecompressionStream"](format)).getReader(), parts = [];
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    most -= part.value.length;
-    if (most < 0) throw new RangeError("too large");
-    parts.push(part.value);
-  }
-  return new Blob(parts);
-}
+/** Unit: characters. */
+const LONGEST_LINK = 8000;
 
 /** @param {object} value */
 async function packedForLink(value) {
   const stream = new Blob([JSON.stringify(value)]).stream().pipeThrough(new globalThis["CompressionStream"]("deflate-raw"));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");
-}
-
-/** @param {string} packed */
-async function valueInLink(packed) {
-  const bytes = Uint8Array.from(atob(packed.replace(/-/g, "+").replace(/_/g, "/")), (c) => c.charCodeAt(0));
-  return JSON.parse(await (await inflated(new Blob([bytes]), "deflate-raw", LARGEST_LINKED)).text());
 }
 
 /**
@@ -45,5 +23,20 @@ async function shareLink(link) {
   } catch {
     history.replaceState(null, "", link);
     return "linkInAddress";
+  }
+}
+
+/**
+ * Reads UTF-8, UTF-16 and Windows-1252, as the command line does.
+ * @param {Blob} file
+ * @returns {Promise<string>}
+ */
+async function textOfFile(file) {
+  const bytes = new Uint8Array(await file.arrayBuffer()), [first, second] = bytes;
+  const encoding = first === 0xff || second === 0 ? "utf-16le" : first === 0xfe || first === 0 ? "utf-16be" : "utf-8";
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    return new TextDecoder("windows-1252").decode(bytes);
   }
 }

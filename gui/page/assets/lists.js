@@ -9,8 +9,10 @@ function showHead() {
   for (const e of all("[data-language]"))
     e.setAttribute("aria-pressed", String((e.dataset.language === "es") === (language.at === 1)));
   for (const home of all("#home")) home.setAttribute("href", "index.html#lang=" + document.documentElement.lang);
-  element("title").textContent = (run.title || pick(run.called)) + (pick(run.chosen) ? " · " + pick(run.chosen) : "");
-  element("about").textContent = (run.title ? pick(run.called) + " · " : "") + pick(run.about);
+  element("title").textContent = run.title || pick(run.called);
+  element("kind").textContent = [text("scenario"), pick(run.chosen)].filter(Boolean).join(" · ");
+  // The description is about the run of the file.
+  element("about").textContent = isOwnRun() ? "" : (run.title ? pick(run.called) + " · " : "") + pick(run.about);
   element("run-line").textContent = text("seed") + " " + run.seed + " · " + text("run") + " " + run.fingerprint;
   element("run-line").title = pick(run.sampled);
   element("command").textContent = run.command;
@@ -54,7 +56,7 @@ function showExpected() {
     says.append(made("small", "verdict", [pick(verdict), ...when, pick(outcome)].filter((part) => part).join(" · ")));
     const item = row("", decided, [made("span", "sign", "?"), says]), why = made("button", "ask", text("why"));
     why.type = "button";
-    why.addEventListener("click", () => askWhyExpected(i, item));
+    why.addEventListener("click", () => askWhy({ expected: i }, title));
     item.append(why);
     return item;
   });
@@ -83,11 +85,20 @@ function actingAt(t) {
 }
 
 function followActing(t) {
-  const words = actingAt(t) || text("noFault");
-  if (element("acting").textContent === words) return;
-  element("acting").textContent = words;
-  element("acting").classList.toggle("some", words !== text("noFault"));
-  mapCanvas.setAttribute("aria-label", text("mapAbout", timeText(t), words));
+  if (!state.playing) mapCanvas.setAttribute("aria-label", text("mapAbout", timeText(t), actingAt(t) || text("noFault")) + ". " + captionAt(t));
+}
+
+/**
+ * @param {string} className
+ * @param {string} words
+ * @param {() => any} onclick
+ * @param {boolean} [isPressed] for a button that has a state
+ * @returns {HTMLButtonElement}
+ */
+function buttonFor(className, words, onclick, isPressed) {
+  const button = Object.assign(made("button", className, words), { type: "button", onclick });
+  if (isPressed !== undefined) button.setAttribute("aria-pressed", String(isPressed));
+  return button;
 }
 
 /// A row of a list that goes to its time.

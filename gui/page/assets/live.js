@@ -24,6 +24,10 @@ const live = {
   setup: null,
   /** @type {any} */
   difference: null,
+  /** @type {any} The tracks of Build. */
+  timeline: null,
+  /** The line of the last error in a scenario's text, from 1. It is 0 if there is none. */
+  wrongLine: 0,
   /**
    * The last change. The next one waits for it, and begins with what it has left.
    * @type {Promise<any>}
@@ -79,19 +83,22 @@ async function runAgain(made) {
   const unsaved = links || live.opened !== "";
   const answer = await askRun({ ...made, links, unsaved, language: language.at ? "es" : "en", at: Math.floor(state.t) });
   complain(answer.problems || answer.trouble);
+  live.wrongLine = answer.line ?? 0;
   if (!answer.run) return false;
   live.now = made;
   live.setup = answer.setup;
+  live.timeline = answer.timeline;
   live.difference = answer.difference || null;
   live.linked = answer.linked || "";
   play(false);
+  closeWhy();
   takeRun(answer.run);
   showAll();
   await keepInAddress();
   const field = element("text");
   // The field has what was done by hand, so that one can go on from there. Text that was typed stays.
   if (field.value === live.written) field.value = (await ask({ ask: "save", ...made })).text;
-  else if (field.value !== made.text) return true;
+  else if (field.value !== made.text.replace(/\r\n?/g, "\n")) return true;
   live.written = field.value;
   return true;
 }
@@ -114,7 +121,7 @@ function prepare() {
       return false;
     }
     live.setup = answer.setup;
-    if (hands.open) showSetup();
+    live.timeline = answer.timeline;
     return true;
   });
   return engine.prepared;
@@ -122,11 +129,16 @@ function prepare() {
 
 /** @param {boolean} on whether the page can be changed */
 function offer(on) {
-  for (const id of ["change", "why", "source"]) element(id).hidden = !on;
+  for (const e of all("#tabs, .live")) e.hidden = !on;
   element("expected").classList.toggle("asked", on);
+  if (!on) live.setup = null;
+  if (!on) showTab("watch");
+  showSetup();
+  showOutcome();
   followChart();
-  if (!on) openHands(false);
 }
+
+const isLive = () => !element("tabs").hidden;
 
 /**
  * What is wrong, where one looks after a change.
@@ -153,7 +165,7 @@ function inTurn(work) {
  */
 const change = (change) => inTurn(async () => {
   const before = live.now;
-  said("");
+  tell(null);
   const changes = (await prepare()) && (await change(before));
   const isRun = Boolean(changes) && (await runAgain({ ...before, ...changes }));
   if (isRun) {
@@ -161,7 +173,8 @@ const change = (change) => inTurn(async () => {
     live.future.length = 0;
   }
   // Fields go back to what holds.
-  showHands();
+  showSetup();
+  showBuilder();
   return isRun;
 });
 
@@ -174,7 +187,8 @@ const goBack = (from, to) => inTurn(async () => {
   if (!made || !(await runAgain(made))) return;
   from.pop();
   to.push(before);
-  showHands();
+  tell(null);
+  showBuilder();
 });
 
 function undo() {
@@ -186,31 +200,31 @@ const redo = () => goBack(live.future, live.past);
 
 function stopRun() {
   live.patience = 0;
-  stopEngine({ isStopped: true });
+  engine.stop();
 }
 
 /// What the page has a simulator for.
 function beginLive() {
   const own = JSON.parse(document.getElementById("made").textContent);
+  if (new URLSearchParams(location.hash.slice(1)).has("given")) return awaitGivenRun();
   if (!own.text || !hasEngine()) return;
   live.first = live.now = { ...own, steps: [], replaces: false };
   offer(true);
   const presses = {
-    change: () => openHands(!hands.open), why: askWhy, undo, redo,
-    save: saveScenario, link: copyLink, stop: stopRun, "run-text": runText,
+    why: () => askWhy({ result: true }, run.result.lead), "why-line": askWhyLine, "close-why": closeWhy, "side-by-side": toggleRival,
+    undo, redo, save: saveScenario, link: copyLink, stop: stopRun,
   };
   for (const [id, pressed] of Object.entries(presses)) element(id).addEventListener("click", pressed);
   element("text").value = own.text;
   live.written = element("text").value;
-  element("link").hidden = !("CompressionStream" in globalThis);
-  beginHands();
-  beginBuilder();
-  // Unpacked while the reader looks around.
-  setTimeout(() => { (engine.starting = engine.starting || startEngine()).catch(() => { engine.starting = null; }); }, 50);
-  document.addEventListener("dragover", (event) => event.preventDefault());
-  document.addEventListener("drop", (event) => {
-    event.preventDefault();
-    if (event.dataTransfer.files.length) takeFile(event.dataTransfer.files[0]);
+  beginTools();
+  beginStudy();
+  beginSource();
+  // This also unpacks the simulator while the reader looks around.
+  ask({ ask: "setup", ...live.now }).then((setup) => {
+    if (!setup.build || live.setup) return;
+    live.setup = setup;
+    showSetup();
   });
   window.addEventListener("hashchange", readLink);
   readLink();
@@ -221,84 +235,4 @@ async function saveScenario() {
   const file = await ask({ ask: "save", ...live.now });
   complain(file.problems || file.trouble);
   if (file.text) offerFile(file.name, file.text, "application/json");
-}
-
-/// What was changed, as a part of an address: whoever opens it has the same run.
-async function linkToRun() {
-  const { variant, sets, seed, steps, replaces } = live.now;
-  const own = live.linked ? { text: live.linked, file: live.now.file } : {};
-  const packed = live.pending || await packedForLink({ variant, sets, seed, steps, replaces, ...own });
-  const address = new URL(location.href);
-  address.hash = "t=" + Math.round(state.t / 1e4) / 100 + "&lang=" + (language.at ? "es" : "en") + live.opened + "&do=" + packed;
-  return address.href;
-}
-
-/// The address has the reader's changes, so that they survive a reload.
-async function keepInAddress() {
-  if (live.pending || !("CompressionStream" in globalThis)) return;
-  const isAsItCame = Object.entries(live.first).every(([name, value]) => JSON.stringify(value) === JSON.stringify(live.now[name]));
-  try {
-    const link = await linkToRun();
-    history.replaceState(null, "", isAsItCame && !live.isOnlyInLink ? link.slice(0, link.lastIndexOf("&do=")) : link);
-  } catch {
-    // A page in a sandboxed frame may not change its address.
-  }
-}
-
-const copyLink = async () => said(await shareLink(await linkToRun()));
-
-/** @param {string} name of a text of the page */
-function said(name) {
-  element("kept").textContent = name ? text(name) : "";
-}
-
-/**
- * In the application, the address names the scenario that replaces the page's own.
- * @param {URLSearchParams} asked
- */
-async function openScenario(asked) {
-  const name = asked.get("open");
-  await loadScript("netsplit-scenarios.js");
-  const shipped = new Map(globalThis["netsplitScenarios"]).get(name);
-  const found = !name ? await valueInLink(asked.get("do")) : shipped ? { text: shipped } : await ask({ ask: "open", name });
-  complain(found.problems || found.trouble);
-  if (!found.text) return;
-  const first = { ...untouched, file: (name.split("#")[0].split("/").pop() || "scenario") + ".json", text: found.text,
-    seed: asked.get("seed") || "", sets: asked.getAll("set") };
-  live.first = first;
-  live.isOnlyInLink = !name;
-  live.opened = "&" + new URLSearchParams([...asked].filter(([key]) => ["open", "seed", "set", "build"].includes(key)));
-  engine.prepared = Promise.resolve(true);
-  if (!(await runAgain(first))) return;
-  document.body.classList.remove("opening");
-  chooseSpeed();
-  halt(asked.has("t") ? Number(asked.get("t")) * 1e6 || 0 : found.at || 0);
-  if (asked.has("build")) {
-    element("forms").open = true;
-    openHands(true);
-  } else if (found.at && !asked.has("t")) play(true);
-}
-
-/// The run that the page's address has, if it has one.
-async function readLink() {
-  const asked = new URLSearchParams(location.hash.slice(1)), packed = asked.get("do");
-  if (asked.has("open") && document.body.dataset.opened) return location.reload();
-  live.pending = packed || "";
-  let isOpen = false;
-  try {
-    if (asked.has("open")) {
-      document.body.dataset.opened = "yes";
-      document.body.classList.add("opening");
-      await inTurn(() => openScenario(asked));
-    }
-    if (!packed || document.body.classList.contains("opening")) return;
-    const { text: own, ...changes } = await valueInLink(packed);
-    isOpen = (own === live.now.text && !changes.steps) ||
-      await change(() => ({ ...live.first, ...changes, ...(own ? { text: own } : {}) }));
-  } catch {
-    complain([run.texts.linkBroken[0], run.texts.linkBroken[1]]);
-  } finally {
-    live.pending = "";
-  }
-  if (isOpen) await keepInAddress();
 }

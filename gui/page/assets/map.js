@@ -1,13 +1,10 @@
 // The canvas of the scene, and the messages on their way.
 const mapCanvas = element("map");
-const map = { width: 0, height: 0, places: [], nodes: "" };
+const scene = new SceneView(mapCanvas), rivalScene = new SceneView(element("rival-map"));
 
 function takeMap() {
-  const names = nodes.map((node) => node.id).join("\n");
-  if (names !== map.nodes) openedNode = -1;
-  map.nodes = names;
-  map.places.length = 0;
-  scene.film = undefined;
+  openedNode = -1;
+  Object.assign(scene, { data: run.scenes, traffic, film: undefined });
   document.body.classList.toggle("lacks-messages", run.messagesFrom > run.from || run.messagesUntil < run.until);
   mapCanvas.tabIndex = run.badgeChanges.length ? 0 : -1;
   routineSwitch.parentElement.hidden = !run.scenes.messageUses.includes(ROUTINE_MESSAGE);
@@ -15,10 +12,9 @@ function takeMap() {
 }
 
 function layOutMap() {
-  const box = mapCanvas.parentElement.getBoundingClientRect();
-  map.width = box.width;
-  map.height = box.height;
-  chooseFilm();
+  const before = scene.film;
+  for (const view of [scene, rivalScene]) view.layOut();
+  if (scene.film !== before) showLegends();
 }
 
 /**
@@ -32,17 +28,19 @@ function nodeAt(point) {
 
 /**
  * The messages that take less than `least` and are drawn for that long, as slow_down() in gui/model/map/tokens.hpp chooses them.
+ * @param {SceneView} view
  * @param {number} t
  * @param {number} least
  * @returns {Set<object>}
  */
-function slowedMessages(t, least) {
+function slowedMessages(view, t, least) {
+  const { messages, sentTimes, sides } = view.traffic;
   const SLOTS = 4, MOST = 40, slots = new Set(), apart = sides.at(t);
   const isCut = (m) => apart && apart.walls.some((w) => w.kind === CUT && w.from === apart.sideOf[m.from] && w.to === apart.sideOf[m.to]);
   let shown = [];
   for (let i = countUntil(sentTimes, t - least - least / SLOTS); i < messages.length && sentTimes[i] <= t; ++i) {
     const m = messages[i], slot = [m.from, m.to, Math.floor((m.sent * SLOTS) / least)].join();
-    if (m.kind !== "ok" || m.ended - m.sent >= least || !routeOf(m)) continue;
+    if (m.kind !== "ok" || m.ended - m.sent >= least || !view.routeOf(m)) continue;
     if ((m.bytes || !slots.has(slot)) && t < m.sent + least && !(t > m.ended && isCut(m))) shown.push(i);
     slots.add(slot);
   }
@@ -50,13 +48,14 @@ function slowedMessages(t, least) {
   return new Set(shown.map((i) => messages[i]));
 }
 
-function drawFlying(pen, t, fade) {
+/** @type {(view: SceneView, pen: CanvasRenderingContext2D, t: number, fade: number) => void} */
+function drawFlying(view, pen, t, fade) {
   // A loss stays for 0.7 s of the viewer's time, and a fast message for 0.4 s.
-  const least = Math.min((fade * 4) / 7, 5e6), slowed = slowedMessages(t, least);
+  const least = Math.min((fade * 4) / 7, 5e6), slowed = slowedMessages(view, t, least);
   // Over the many small ones that wait behind them.
   const lorries = [], small = new Set();
-  eachMessage(t - fade, t, (m) => {
-    const route = routeOf(m);
+  view.traffic.each(t - fade, t, (m) => {
+    const route = view.routeOf(m);
     // As in the window, a counter stands for the messages that wait.
     const willWait = m.waitsAfter !== undefined;
     if (!route || (willWait && t >= m.sent + m.waitsAfter)) return;
@@ -78,7 +77,8 @@ function drawFlying(pen, t, fade) {
     pen.strokeStyle = pen.fillStyle = colour("--accent");
     pen.lineWidth = 1;
     if (m.bytes) return lorries.push([x, y, angle, m.bytes]);
-    if (showsKinds() && m.use !== MESSAGE_ON_LINE) {
+    // The legend has the names of the first run only.
+    if (view === scene && showsKinds() && m.use !== MESSAGE_ON_LINE) {
       small.add(m.name);
       return drawKind(pen, m.name, x, y, angle, 5.5);
     }
@@ -87,15 +87,43 @@ function drawFlying(pen, t, fade) {
     pen.fill();
   });
   for (const place of lorries) lorry(pen, ...place);
-  if (showsKinds()) nameKinds(small);
+  if (view === scene && showsKinds()) nameKinds(small);
+}
+
+/**
+ * Marks the nodes of a step, and draws its messages as named lines. One that does not arrive ends in a cross.
+ * @type {(view: SceneView, pen: CanvasRenderingContext2D, step: AnswerStep) => void}
+ */
+function drawStep(view, pen, step) {
+  const PIECES = 60, labels = new Map();
+  view.outline(pen, step.nodes);
+  for (const [from, to, arrives, name] of step.ways) {
+    const route = view.routeBetween(from, to), reach = arrives ? 1 : route?.wall;
+    if (!route) continue;
+    const spots = Array.from({ length: PIECES + 1 }, (_, i) => spotOnRoute(route.points, (reach * i) / PIECES, 0)), { x, y, angle } = spots[PIECES];
+    pen.strokeStyle = colour(arrives ? "--accent" : "--bad");
+    pen.lineWidth = 2.5;
+    pen.beginPath();
+    for (const spot of spots) pen.lineTo(spot.x, spot.y);
+    for (const turn of arrives ? [0.5, -0.5] : []) pen.moveTo(x, y), pen.lineTo(x - 10 * Math.cos(angle + turn), y - 10 * Math.sin(angle + turn));
+    pen.stroke();
+    if (!arrives) cross(pen, x, y, 6);
+    labels.set(pick(run.messageNames[name]), { ...spots[PIECES / 2], ink: pen.strokeStyle });
+  }
+  Object.assign(pen, { font: "600 13px " + fontFamily, textAlign: "center", textBaseline: "middle", lineWidth: 1.5 });
+  for (const [words, { x, y, ink }] of labels) {
+    const width = pen.measureText(words).width + 18, left = Math.max(0, Math.min(x - width / 2, view.width - width));
+    const pill = roundedBox({ x: left, y: y - 11, width, height: 22 }, 11);
+    Object.assign(pen, { fillStyle: colour("--paper"), strokeStyle: ink }).fill(pill);
+    pen.stroke(pill);
+    Object.assign(pen, { fillStyle: ink }).fillText(words, left + width / 2, y);
+  }
 }
 
 function drawMap(t, fade) {
-  if (!map.width) return;
-  const pen = penOf(mapCanvas, map.width, map.height);
+  if (!scene.width) return;
   element("no-messages").hidden = run.messagesFrom <= t && t <= run.messagesUntil;
-  if (!scene.film) return;
   mapCanvas.title = openedNode < 0 ? "" : badgeSentence(openedNode, t) || nodes[openedNode].name;
-  drawScene(pen, t, fade);
-  drawHands(pen);
+  drawGesture(scene.draw(t, fade, rivalScene.data ? undefined : stepHere()));
+  if (rivalScene.data) rivalScene.draw(t, fade);
 }

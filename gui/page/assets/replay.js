@@ -50,12 +50,12 @@ function later() {
 
 /// Plays as far as that, or to the stop before it.
 function reach(t) {
-  const stop = stops[stopsReached()];
+  const stop = why.subject ? undefined : stops[stopsReached()];
   if (t < (stop ? stop.at : run.until)) return moveTo(t);
   if (!stop) return halt(run.until);
   haltAt(stop);
   // A question waits there.
-  if (hands.open) openHands(false);
+  showTab("watch");
 }
 
 function hop() {
@@ -66,8 +66,10 @@ function hop() {
 function draw() {
   const t = state.t;
   seenUntil.set(run.fingerprint, Math.max(seenUntil.get(run.fingerprint) ?? 0, t));
-  element("clock").textContent = "t = " + timeText(t);
+  element("clock").textContent = timeText(t);
   if (course) followCourse(t);
+  followOutcome();
+  followChart();
   followBar(t);
   if (areResultsOpen()) return followButtons();
   followActing(t);
@@ -76,10 +78,8 @@ function draw() {
   drawLanes(t, state.playing);
   followStory(t);
   followExpected(t);
-  followChart();
   followQuestion(t);
   followButtons();
-  followHands(t);
   sayWhere(t);
 }
 
@@ -91,7 +91,8 @@ function nextIn(times, by) {
 
 function goStop(by) {
   if (course && leaveRun(by)) return;
-  if (hands.open) openHands(false);
+  showTab("watch");
+  closeWhy();
   const reached = stopsReached(), isAt = reached > 0 && stopTimes[reached - 1] === Math.floor(state.t);
   const stop = stops[by > 0 ? reached : reached - (isAt ? 2 : 1)];
   if (stop) haltAt(stop);
@@ -103,13 +104,8 @@ function followButtons() {
   const next = stops[stopsReached()];
   const leaves = Boolean(course) && !next && state.t >= run.until;
   const words = leaves ? onwardWords() : text(!next ? "toEnd" : next.question ? "nextQuestion" : "nextStop");
-  if (element("next-stop").title === words) return;
-  element("next-stop").title = words;
-  element("next-stop").setAttribute("aria-label", words);
-  element("next-stop").classList.toggle("primary", leaves && !areResultsOpen());
-  if (leaves && !areResultsOpen()) element("next-stop").textContent = words;
-  else if (leaves) element("next-stop").replaceChildren(made("span", "wide", words.replace("▶", "")), "▶▎");
-  else element("next-stop").replaceChildren(made("span", "wide", words + " "), next && next.question ? "?▶▎" : "▶▎");
+  element("back").hidden = element("next-stop").hidden = !course && !stops.length;
+  if (element("next-stop").textContent !== words) element("next-stop").textContent = words;
 }
 
 function play(on) {
@@ -118,12 +114,14 @@ function play(on) {
   state.last = performance.now();
   clearInterval(state.hops);
   if (on && still.matches) state.hops = setInterval(hop, READING_TIME);
-  element("play").textContent = on ? "❚❚ " + text("pause") : "▶ " + text("play");
+  element("play").className = on ? "icon-pause" : "icon-play";
+  element("play").replaceChildren(made("span", "unseen", text(on ? "pause" : "play")));
   later();
 }
 
 /// From happening to happening, also within an instant.
 function step(by) {
+  if (why.steps.length) return goToStep(why.step + by);
   const now = lineAt(state.t), next = by > 0 ? now + 1 : happenedTimes[now] < Math.floor(state.t) ? now : now - 1;
   if (happened[next]) goToLine(next);
   else halt(by > 0 ? run.until : run.from);
@@ -144,8 +142,12 @@ function showAll() {
   showQuestion(stopHere());
   showLegends();
   showSpans();
-  showHands();
-  element("own-run").hidden = !isOwnRun() || (live.opened !== "" && !run.stops.length);
+  showSetup();
+  showOutcome();
+  showWhy();
+  showBuilder();
+  showStudy();
+  element("own-run").hidden = !isOwnRun() || !run.stops.length;
   layOut();
 }
 
@@ -187,7 +189,7 @@ function showSpans() {
 function chooseSpan() {
   spanChoices = roundSpans.filter((span) => span < length * 0.7).slice(-5);
   const covered = Math.max(run.messagesUntil - run.messagesFrom, 1);
-  const inSight = (span) => (messages.length * span) / covered;
+  const inSight = (span) => (traffic.messages.length * span) / covered;
   const fitting = spanChoices.filter((span) => inSight(span) <= 800);
   lanes.span = inSight(length) <= 800 ? length : fitting.length ? fitting[fitting.length - 1] : spanChoices[0] || length;
 }
@@ -222,7 +224,7 @@ const keys = {
   PageUp: () => goStop(-1),
   Home: () => go(run.from),
   End: () => go(run.until),
-  w: () => element("why").hidden || askWhy(),
+  w: askWhyLine,
   "+": () => setSpeed(speeds[Math.min(speeds.indexOf(state.speed) + 1, speeds.length - 1)]),
   "-": () => setSpeed(speeds[Math.max(speeds.indexOf(state.speed) - 1, 0)]),
 };
@@ -230,24 +232,26 @@ const keys = {
 /// Closes the last thing that was opened.
 function closeLast() {
   if (!element("patience").hidden) element("leave-it").click();
-  else if (!element("reasons").hidden) forgetReasons();
+  else if (!element("menu").hidden) showMenu(false);
+  else if (why.subject) closeWhy();
+  else if (isBuilding()) gesture.chosen.clear(), takeTool(SELECT_TOOL), showBuilder();
   else if (openedNode >= 0) (openedNode = -1), later();
-  else if (hands.open) openHands(false);
   else openResults(false);
 }
 
 function press(event) {
-  if (element("diagram").open) return;
+  if (all("dialog[open]").length || (document.body.dataset.tab === "compare" && event.key !== "Escape")) return;
   const { tagName, type } = event.target;
   const isInField = tagName === "TEXTAREA" || type === "text", letter = (event.ctrlKey || event.metaKey) && event.key.toLowerCase();
   if (event.key === "Escape" && !isInField) return closeLast();
   if ((letter === "z" || letter === "y") && !isInField && live.first) return letter === "z" && !event.shiftKey ? undo() : redo();
   const typing = tagName === "SELECT" || isInField || event.ctrlKey || event.altKey || event.metaKey;
   // A button that has the focus is pressed by Space, as everywhere.
-  const pressing = event.key === " " && (tagName === "BUTTON" || tagName === "SUMMARY");
-  if (typing || pressing || event.defaultPrevented || !keys[event.key]) return;
+  const pressing = event.key === " " && (tagName === "BUTTON" || tagName === "SUMMARY" || type === "checkbox");
+  const key = (why.steps.length && { ArrowUp: "ArrowLeft", ArrowDown: "ArrowRight" }[event.key]) || event.key;
+  if (typing || pressing || event.defaultPrevented || !keys[key]) return;
   event.preventDefault();
-  keys[event.key]();
+  keys[key]();
 }
 
 function chooseSpeed() {
@@ -267,8 +271,9 @@ function beginLanes() {
 
 function beginButtons() {
   const presses = {
-    play: () => play(!state.playing), back: () => goStop(-1), "next-stop": () => goStop(1), "open-diagram": () => openDiagram({}),
-    signs: toggleSigns, "map-legend": toggleSigns, before: () => step(-1), next: () => step(1), details: () => showDetails(document.body.classList.contains("lesson")),
+    play: () => play(!state.playing), back: () => goStop(-1), "next-stop": () => goStop(1), "show-outcome": revealOutcome,
+    signs: toggleSigns, "map-legend": toggleSigns, before: () => step(-1), next: () => step(1),
+    details: () => (showTab("watch"), showDetails(document.body.classList.contains("lesson"))),
   };
   for (const [id, pressed] of Object.entries(presses)) element(id).addEventListener("click", pressed);
   element("speed").addEventListener("change", (event) => setSpeed(Number(event.target.value)));
@@ -310,6 +315,8 @@ function begin() {
   beginLanes();
   beginButtons();
   beginBadges();
+  beginTabs();
+  beginPictures();
   setLanguage(course ? progress.language(language.at) : language.at);
   readFragment();
   if (course) beginCourse();

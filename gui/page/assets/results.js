@@ -121,7 +121,8 @@ function showResults() {
 function openResults(on) {
   if (on === areResultsOpen()) return;
   if (on) {
-    if (hands.open) openHands(false);
+    showTab("watch");
+    closeWhy();
     showDetails(false);
     halt(run.until, stops.length);
     // Answers that come later are marked so in the saved file.

@@ -8,60 +8,129 @@ const routineSwitch = element("routine");
 /** @typedef {{x: number, y: number, width: number, height: number}} CardBox */
 /** @typedef {{points: Spot[], wall: number}} Route A message that a cut stops ends at the share `wall` of its length. */
 
-const scene = {
-  /** @type {any} The wide or the narrow scene. Undefined if the run failed at its start. */
-  film: undefined,
-  frame: -1,
-  /** @type {{shape: number[], words: string[]}[]} The shapes of that frame, in the order of painting. */
-  shown: [],
-  scale: 1,
-  corner: { x: 0, y: 0 },
-  /** @type {(CardBox | undefined)[]} By node, in pixels. */
-  boxes: [],
-  /** @type {Map<string, Route>} By the cards at its ends, in pixels. */
-  routes: new Map(),
-};
+/** The owner of a shape that no explanation dims, and the opacity of the dimmed ones. */
+const OF_ALL_NODES = -2, DIMMED = 0.42;
 
-function chooseFilm() {
-  const isNarrow = map.width < 1.3 * map.height, before = scene.film, { films } = run.scenes;
-  scene.film = films.find((/** @type {any} */ film) => film.narrow > 0 === isNarrow);
-  scene.frame = -1;
-  if (scene.film) showFrame(state.t);
-  if (scene.film !== before) showLegends();
-}
-
-/** @param {{size: number[], cards: number[], routes: number[][]}} stage */
-function placeStage({ size: [width, height], cards, routes }) {
-  // On a phone, the button of the legend lies over the foot of the picture.
-  const room = map.height - (element("signs").offsetHeight ? 18 : 0), scale = Math.min(map.width / width, room / height);
-  const corner = { x: (map.width - width * scale) / 2, y: (room - height * scale) / 2 };
-  const spot = (/** @type {number[]} */ flat, /** @type {number} */ i) => ({ x: corner.x + flat[i] * scale, y: corner.y + flat[i + 1] * scale });
-  const boxes = scene.film.cardOf.map((/** @type {number} */ card) => (
-    card < 0 ? undefined : { ...spot(cards, 4 * card), width: cards[4 * card + 2] * scale, height: cards[4 * card + 3] * scale }));
-  Object.assign(scene, { scale, corner, boxes, routes: new Map() });
-  for (const [from, to, wall, ...flat] of routes) {
-    scene.routes.set([from, to].join(), { points: rows(flat, 2, spot), wall: wall / 1000 });
-    scene.routes.set([to, from].join(), { points: rows(flat, 2, spot).reverse(), wall: 1 - wall / 1000 });
+/** One run on one canvas. */
+class SceneView {
+  /** @param {HTMLCanvasElement} canvas */
+  constructor(canvas) {
+    this.canvas = canvas;
+    this.width = this.height = 0;
+    /** @type {any} The member "scenes" of the run's data. */
+    this.data = null;
+    /** @type {Traffic} */
+    this.traffic = null;
+    /** @type {any} The wide or the narrow scene. Undefined if the run failed at its start. */
+    this.film = undefined;
+    this.frame = -1;
+    /** @type {{shape: number[], words: string[]}[]} The shapes of that frame, in the order of painting. */
+    this.shown = [];
+    this.scale = 1;
+    this.corner = { x: 0, y: 0 };
+    /** @type {(CardBox | undefined)[]} By node, in pixels. */
+    this.boxes = [];
+    /** @type {Spot[]} */
+    this.places = [];
+    /** @type {Map<string, Route>} By the cards at its ends, in pixels. */
+    this.routes = new Map();
   }
-  // A node without a card goes with the last one that has a card.
-  const last = scene.boxes.filter((box) => box).pop();
-  map.places = scene.boxes.map((box = last) => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 }));
-}
 
-/** @param {number} t */
-function showFrame(t) {
-  const { film } = scene, frame = Math.max(0, countUntil(run.scenes.times, t) - 1);
-  if (frame === scene.frame) return;
-  if (film.stageOf[frame] !== film.stageOf[scene.frame]) placeStage(film.stages[film.stageOf[frame]]);
-  scene.frame = frame;
-  scene.shown = [];
-  film.changes.forEach((/** @type {number[]} */ changes, /** @type {number} */ i) => {
-    let words = -1;
-    for (let at = 0; changes[at] <= frame; at += 2) words = changes[at + 1];
-    if (words >= 0) scene.shown.push({ shape: film.shapes[i], words: run.scenes.texts[words] });
-  });
-  // A frame lies on the larger one that contains it.
-  scene.shown.sort(({ shape: a }, { shape: b }) => a[1] - b[1] || b[6] - a[6]);
+  layOut() {
+    ({ width: this.width, height: this.height } = this.canvas.parentElement.getBoundingClientRect());
+    const isNarrow = this.width < 1.3 * this.height;
+    this.film = this.data?.films.find((/** @type {any} */ film) => film.narrow > 0 === isNarrow);
+    this.frame = -1;
+    if (this.film) this.showFrame(state.t);
+  }
+
+  /** @param {{size: number[], cards: number[], routes: number[][]}} stage */
+  placeStage({ size: [width, height], cards, routes }) {
+    // On a phone, the button of the legend lies over the foot of the picture.
+    const room = this.height - (element("signs").offsetHeight ? 18 : 0), scale = Math.min(this.width / width, room / height);
+    const corner = { x: (this.width - width * scale) / 2, y: (room - height * scale) / 2 };
+    const spot = (/** @type {number[]} */ flat, /** @type {number} */ i) => ({ x: corner.x + flat[i] * scale, y: corner.y + flat[i + 1] * scale });
+    const boxes = this.film.cardOf.map((/** @type {number} */ card) => (
+      card < 0 ? undefined : { ...spot(cards, 4 * card), width: cards[4 * card + 2] * scale, height: cards[4 * card + 3] * scale }));
+    Object.assign(this, { scale, corner, boxes, routes: new Map() });
+    for (const [from, to, wall, ...flat] of routes) {
+      this.routes.set([from, to].join(), { points: rows(flat, 2, spot), wall: wall / 1000 });
+      this.routes.set([to, from].join(), { points: rows(flat, 2, spot).reverse(), wall: 1 - wall / 1000 });
+    }
+    // A node without a card goes with the last one that has a card.
+    const last = this.boxes.filter((box) => box).pop() ?? { ...corner, width: 0, height: 0 };
+    this.places = this.boxes.map((box = last) => ({ x: box.x + box.width / 2, y: box.y + box.height / 2 }));
+  }
+
+  /** @param {number} t */
+  showFrame(t) {
+    const { film } = this, frame = Math.max(0, countUntil(this.data.times, t) - 1);
+    if (frame === this.frame) return;
+    if (film.stageOf[frame] !== film.stageOf[this.frame]) this.placeStage(film.stages[film.stageOf[frame]]);
+    this.frame = frame;
+    this.shown = [];
+    film.changes.forEach((/** @type {number[]} */ changes, /** @type {number} */ i) => {
+      let words = -1;
+      for (let at = 0; changes[at] <= frame; at += 2) words = changes[at + 1];
+      if (words >= 0) this.shown.push({ shape: film.shapes[i], words: this.data.texts[words] });
+    });
+    // A frame lies on the larger one that contains it.
+    this.shown.sort(({ shape: a }, { shape: b }) => a[1] - b[1] || b[7] - a[7]);
+  }
+
+  /** @type {(from: number, to: number) => Route | undefined} */
+  routeBetween(from, to) {
+    return this.routes.get([this.film.cardOf[from], this.film.cardOf[to]].join());
+  }
+
+  /**
+   * @param {{from: number, to: number, use: string}} message
+   * @returns {Route | undefined} undefined if the message is not drawn
+   */
+  routeOf({ from, to, use }) {
+    return use > ROUTINE_MESSAGE || (use === ROUTINE_MESSAGE && routineSwitch.checked) ? this.routeBetween(from, to) : undefined;
+  }
+
+  /**
+   * @param {CanvasRenderingContext2D} pen
+   * @param {Iterable<number>} marked nodes
+   */
+  outline(pen, marked) {
+    pen.strokeStyle = colour("--accent");
+    pen.lineWidth = 2;
+    for (const node of marked) if (this.boxes[node]) pen.stroke(roundedBox(this.boxes[node], 110 * this.scale));
+  }
+
+  /**
+   * @param {number} t
+   * @param {number} fade
+   * @param {AnswerStep} [step] dims all but its nodes and messages
+   * @returns {CanvasRenderingContext2D}
+   */
+  draw(t, fade, step) {
+    const pen = penOf(this.canvas, this.width, this.height);
+    if (!this.film) return pen;
+    this.showFrame(t);
+    const bright = new Set(step?.nodes.map((node) => this.film.cardOf[node]));
+    const paint = (/** @type {(depth: number, openedBy: number) => boolean} */ isMeant) => {
+      pen.save();
+      pen.translate(this.corner.x, this.corner.y);
+      pen.scale(this.scale, this.scale);
+      for (const { shape, words } of this.shown) {
+        const [, depth, openedBy, owner] = shape;
+        if (!isMeant(depth, openedBy)) continue;
+        pen.globalAlpha = !bright.size || owner === OF_ALL_NODES || openedBy >= 0 || bright.has(this.film.cardOf[owner]) ? 1 : DIMMED;
+        paintShape(pen, shape, this.data.icons, words, t / this.film.end);
+      }
+      pen.restore();
+    };
+    paint((depth) => depth < CARD_DEPTH);
+    if (!step) drawFlying(this, pen, t, fade);
+    paint((depth, openedBy) => depth >= CARD_DEPTH && openedBy < 0);
+    if (step) drawStep(this, pen, step);
+    if (openedNode >= 0 && !isBuilding()) paint((_, openedBy) => openedBy === openedNode);
+    return pen;
+  }
 }
 
 const captionAt = (/** @type {number} */ t) => (scene.film ? pick(run.scenes.texts[run.scenes.captions[Math.max(0, countUntil(run.scenes.times, t) - 1)]]) : "");
@@ -108,11 +177,10 @@ function paintText(pen, words, { x, y, width, height }, [isBold, align, isStruck
 
 /**
  * @param {CanvasRenderingContext2D} pen
- * @param {number} icon
+ * @param {string[]} icon
  * @param {CardBox} box
  */
-function paintIcon(pen, icon, { x, y, width }) {
-  const [outline, filled] = run.scenes.icons[icon];
+function paintIcon(pen, [outline, filled], { x, y, width }) {
   pen.translate(x, y);
   pen.scale(width / 24, width / 24);
   pen.lineWidth = 1.8;
@@ -124,16 +192,17 @@ function paintIcon(pen, icon, { x, y, width }) {
 /**
  * @param {CanvasRenderingContext2D} pen scaled to tenths of a unit
  * @param {number[]} shape
+ * @param {Record<number, string[]>} icons
  * @param {string[]} [words]
  * @param {number} [played] the share of the run before the playhead
  */
-function paintShape(pen, [kind, , , ink, x, y, width, height, ...rest], words, played = 1) {
+function paintShape(pen, [kind, , , , ink, x, y, width, height, ...rest], icons, words, played = 1) {
   const box = { x, y, width, height }, [fill, stroke, lineWidth, radius, ...flat] = rest;
   pen.save();
   pen.strokeStyle = pen.fillStyle = paintOf(ink);
   pen.lineJoin = "round";
   if (kind === TEXT_SHAPE) paintText(pen, pick(words), box, rest, pick(words.slice(2)));
-  else if (kind === ICON_SHAPE) paintIcon(pen, rest[0], box);
+  else if (kind === ICON_SHAPE) paintIcon(pen, icons[rest[0]], box);
   else {
     const path = kind === BOX_SHAPE ? roundedBox(box, radius) : new Path2D();
     let end = 0;
@@ -164,48 +233,10 @@ function spotOnRoute(points, share, margin) {
   return { x: points[i].x + left * Math.cos(angle), y: points[i].y + left * Math.sin(angle), angle };
 }
 
-/**
- * @param {{from: number, to: number, use: string}} message
- * @returns {Route | undefined} undefined if the message is not drawn
- */
-function routeOf({ from, to, use }) {
-  const isShown = use > ROUTINE_MESSAGE || (use === ROUTINE_MESSAGE && routineSwitch.checked);
-  return isShown ? scene.routes.get([scene.film.cardOf[from], scene.film.cardOf[to]].join()) : undefined;
-}
-
-/**
- * A line around a node, for marking it.
- * @param {number} node
- * @returns {Path2D}
- */
-function outlineOf(node) {
-  return scene.boxes[node] ? roundedBox(scene.boxes[node], 110 * scene.scale) : new Path2D();
-}
-
-/**
- * @param {CanvasRenderingContext2D} pen
- * @param {number} t
- * @param {number} fade
- */
-function drawScene(pen, t, fade) {
-  showFrame(t);
-  const paint = (/** @type {(depth: number, openedBy: number) => boolean} */ isMeant) => {
-    pen.save();
-    pen.translate(scene.corner.x, scene.corner.y);
-    pen.scale(scene.scale, scene.scale);
-    for (const { shape, words } of scene.shown) if (isMeant(shape[1], shape[2])) paintShape(pen, shape, words, t / scene.film.end);
-    pen.restore();
-  };
-  paint((depth) => depth < CARD_DEPTH);
-  drawFlying(pen, t, fade);
-  paint((depth, openedBy) => depth >= CARD_DEPTH && openedBy < 0);
-  if (openedNode >= 0 && !hands.open) paint((_, openedBy) => openedBy === openedNode);
-}
-
 /** @returns {HTMLElement[]} */
 function sceneLegend() {
   return scene.film.legend.map((/** @type {any[]} */ [words, ...shapes]) => legendItem((/** @type {CanvasRenderingContext2D} */ pen) => {
     pen.scale(0.1, 0.1);
-    for (const shape of shapes) paintShape(pen, shape);
+    for (const shape of shapes) paintShape(pen, shape, run.scenes.icons);
   }, pick(words)));
 }

@@ -8,7 +8,8 @@ function sayWhere(t) {
   silence = setTimeout(() => {
     const now = happened[lineAt(t)], stop = stopTimes.includes(t) ? stopHere() : undefined;
     const parts = [timeText(t)];
-    if (stop) parts.push(pick(stop.says), stop.question ? pick(stop.question.asks) : "");
+    if (stepHere()) parts.push(spoken(pick(stepHere().says)));
+    else if (stop) parts.push(pick(stop.says), stop.question ? pick(stop.question.asks) : "");
     else if (now) parts.push(spoken(pick(toldAt(now, t).says)), spoken(pick(toldAt(now, t).because)));
     parts.push(actingAt(t), captionAt(t), ...(openedNode >= 0 ? [badgeSentence(openedNode, t)] : stop ? nodes.map((_, n) => badgeSentence(n, t)) : []));
     element("voice").textContent = parts.filter((part) => part).join(". ").replace(/([.?!])\. /g, "$1 ");

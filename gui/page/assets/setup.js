@@ -1,4 +1,4 @@
-// What a run is made with: its variant, its settings, its seed, and the scenario's own text.
+// What a run is made with: its variant, its settings and its seed.
 
 /**
  * A labelled field.
@@ -33,7 +33,11 @@ function typedField(value, typed) {
   const field = document.createElement("input");
   field.type = "text";
   field.value = value;
-  field.addEventListener("change", () => typed(field.value.trim()));
+  field.addEventListener("input", () => (field.dataset.isTyped = "yes"));
+  field.addEventListener("change", () => {
+    delete field.dataset.isTyped;
+    typed(field.value.trim());
+  });
   return field;
 }
 
@@ -47,23 +51,26 @@ function set(name, value) {
 
 function settingOf(param) {
   const field = param.choices.length
-    ? chooser(param.choices.map(([value, help]) => [value, value + (pick(help) ? " · " + pick(help).replaceAll("`", "") : "")]), param.value, (value) => set(param.name, value))
+    ? chooser(param.choices.map(([value, help]) => [value, value + (pick(help) && value !== param.value ? " · " + pick(help).replaceAll("`", "") : "")]), param.value, (value) => set(param.name, value))
     : typedField(param.value, (value) => set(param.name, value));
   return labelled(pick(param.label), field, pick(param.help));
 }
 
+/** The header has the first settings, and the menu has the others. */
 function showSetup() {
-  const { setup } = live;
-  if (!setup) return;
-  const fields = [labelled(text("seed"), typedField(live.now.seed || setup.seed, (seed) => change(() => ({ seed }))))];
-  if (setup.variants.length) {
+  const { setup } = live, fields = setup ? setup.params.map(settingOf) : [];
+  if (setup?.variants.length) {
     const variants = setup.variants.map(([name, title, about]) => [name, pick(title) + (pick(about) ? " · " + pick(about) : "")]);
-    fields.push(labelled(text("variant"), chooser([["", text("base")], ...variants], live.now.variant,
+    fields.unshift(labelled(text("variant"), chooser([["", text("base")], ...variants], live.now.variant,
       (variant) => change(() => ({ variant })))));
   }
-  renew(element("settings"), [...fields, ...setup.params.map(settingOf)]);
-  showBuilder();
+  if (setup) fields.push(labelled(text("seed"), Object.assign(typedField(live.now.seed || setup.seed, (seed) => change(() => ({ seed }))), { id: "seed" })));
+  renew(element("settings"), fields.splice(0, roomForSettings.matches ? 2 : 0));
+  renew(element("more-settings"), fields);
 }
+
+const roomForSettings = matchMedia("(min-width: 1200px) and (min-height: 561px)");
+roomForSettings.addEventListener("change", showSetup);
 
 /// The lines in which the run before and this one are not the same.
 function showDifference() {
@@ -71,7 +78,7 @@ function showDifference() {
   element("difference").hidden = !difference;
   if (!difference) return;
   // It tells how both runs end: not where a class is still to guess.
-  element("difference").open = !hidesAhead || state.t >= run.until;
+  element("difference").open = !isQuestionOpen();
   element("parts").textContent = difference.at < 0 ? text("sameStory") : text("partsAt", shortTime(difference.at));
   element("unreached").textContent = pick(difference.unreached);
   element("rows").closest("table").hidden = !difference.rows.length;
@@ -83,28 +90,3 @@ function showDifference() {
 }
 
 const untouched = { variant: "", sets: [], seed: "", steps: [], replaces: false };
-
-/// The scenario as it stands in the page's own field. What is wrong with it is marked there.
-async function runText() {
-  const field = element("text");
-  await change(() => ({ ...untouched, text: field.value }));
-  // "lesson.json:12:7: …"; without a column the whole line is meant.
-  const [, line, column] = element("text-problems").textContent.match(/^[^:]*:(\d+)(?::(\d+))?/) || [];
-  if (!line) return;
-  const lines = field.value.split("\n"), begin = lines.slice(0, Number(line) - 1).join("\n").length + (line > 1 ? 1 : 0);
-  field.focus();
-  field.setSelectionRange(begin + (column ? column - 1 : 0), begin + (lines[line - 1] || "").length);
-  field.scrollTop = (field.scrollHeight * (line - 3)) / lines.length;
-  element("text-problems").scrollIntoView({ block: "center" });
-}
-
-/**
- * A scenario of one's own, dropped onto the page.
- * @param {File} file
- */
-async function takeFile(file) {
-  element("text").value = await file.text();
-  const text = element("text").value;
-  // Another scenario may be much longer.
-  if (await change(() => ({ ...untouched, file: file.name, text }))) chooseSpeed();
-}

@@ -2,77 +2,68 @@
 
 /** @typedef {[string, string]} Both English and Spanish. */
 
-/** What goes on between the page and the simulator. */
-const engine = {
-  /** @type {Worker | null} */
-  worker: null,
-  /** Where the worker's script is kept, once it is loaded. */
-  address: "",
-  /** @type {Promise<Worker> | null} */
-  starting: null,
-  /**
-   * Questions without an answer, the oldest first.
-   * @type {{question: object, answered: (answer: any) => void}[]}
-   */
-  waiting: [],
-  /** When the oldest was sent. Unit: milliseconds. */
-  since: 0,
-  /**
-   * Until it has run what the page shows: it came recorded.
-   * @type {Promise<boolean> | null}
-   */
-  prepared: null,
-};
+/** @type {string} Where the workers' script is kept, once it is loaded. */
+let simulatorAddress = "";
 
-async function startEngine() {
-  engine.address = engine.address || (await engineAddress());
-  const worker = new Worker(engine.address);
-  worker.onmessage = ({ data }) => {
-    if (typeof data === "number") return followWork(data);
-    const { answered } = engine.waiting.shift();
-    engine.since = performance.now();
-    answered(JSON.parse(data));
-    if (!engine.waiting.length) followWork(-1);
-  };
-  worker.onerror = (event) => {
-    event.preventDefault();
-    stopEngine({ trouble: [event.message, event.message] });
-  };
-  return worker;
-}
-
-/**
- * Asks the simulator.
- * @param {{ask: string, [name: string]: any}} question
- * @returns {Promise<any>}
- */
-async function ask(question) {
-  engine.starting = engine.starting || startEngine();
-  try {
-    engine.worker = await engine.starting;
-  } catch {
-    // The next question tries again.
-    engine.starting = null;
-    return { isStopped: true, trouble: run.texts.noEngine };
+/** One worker. It answers in the order of the questions. */
+class Simulator {
+  /** @param {(done: number) => void} follow hears the share of the work that is done, and -1 at its end */
+  constructor(follow) {
+    this.follow = follow;
+    /** @type {Promise<Worker> | null} */
+    this.starting = null;
+    /** @type {((answer: any) => void)[]} Questions without an answer, the oldest first. */
+    this.waiting = [];
+    /** When the work on the oldest began. Unit: milliseconds. */
+    this.since = 0;
+    /** @type {Promise<boolean> | null} Until it has run what the page shows, which came recorded. */
+    this.prepared = null;
   }
-  if (!engine.waiting.length) engine.since = performance.now();
-  return new Promise((answered) => {
-    engine.waiting.push({ question, answered });
-    engine.worker.postMessage(JSON.stringify(question));
-  });
+
+  async start() {
+    const worker = new Worker((simulatorAddress ||= await engineAddress())), { waiting } = this;
+    worker.onmessage = ({ data }) => {
+      if (typeof data === "number") return this.follow(data);
+      this.since = performance.now();
+      waiting.shift()?.(JSON.parse(data));
+      if (!waiting.length) this.follow(-1);
+    };
+    worker.onerror = (event) => {
+      event.preventDefault();
+      this.stop({ trouble: [event.message, event.message] });
+    };
+    return worker;
+  }
+
+  /**
+   * @param {{ask: string, [name: string]: any}} question
+   * @returns {Promise<any>}
+   */
+  ask(question) {
+    if (!this.waiting.length) this.since = performance.now();
+    (this.starting ??= this.start()).then((worker) => worker.postMessage(JSON.stringify(question)),
+      () => this.stop({ isStopped: true, trouble: run.texts.noEngine }));
+    return new Promise((answered) => this.waiting.push(answered));
+  }
+
+  /** @param {object} answer for all open questions. The next question starts another worker. */
+  stop(answer = { isStopped: true }) {
+    this.starting?.then((worker) => worker.terminate(), () => {});
+    this.prepared = this.starting = null;
+    for (const answered of this.waiting.splice(0)) answered(answer);
+    this.waiting = [];
+    this.follow(-1);
+  }
+
+  cancel() {
+    if (this.waiting.length) this.stop();
+  }
 }
 
-/**
- * Ends what it does; all that was asked gets this answer.
- * @param {object} answer
- */
-function stopEngine(answer) {
-  if (engine.worker) engine.worker.terminate();
-  engine.worker = null;
-  engine.prepared = engine.starting = null;
-  for (const { answered } of engine.waiting.splice(0)) answered(answer);
-  followWork(-1);
-}
+/** The second one makes the many runs of Build and Compare, so that no edit waits for them. */
+const engine = new Simulator(followWork), batchEngine = new Simulator(() => {});
+/** @type {Simulator["ask"]} */
+const ask = (question) => engine.ask(question);
 
 /**
  * Work that takes longer than a moment, or that is seen to be going to, says how long, and can be stopped.
@@ -82,7 +73,5 @@ function followWork(done) {
   const took = performance.now() - engine.since, left = (took * (1 - done)) / Math.max(done, 1e-6);
   const isLong = done >= 0 && (took > 600 || (took > 80 && took > 2000 * done));
   element("working").hidden = !isLong;
-  // What is changed now would wait for its end.
-  for (const id of ["hands", "source"]) element(id).inert = isLong;
   if (isLong) element("how-long").textContent = text("working", Math.floor(done * 100), shortTime(Math.max(1, Math.round(left / 1000)) * 1e6));
 }

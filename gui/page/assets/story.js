@@ -60,11 +60,11 @@ function growStory(t) {
 function showStory() {
   told = null;
   marked = wanted = -1;
-  forgetReasons();
   story.replaceChildren(...happened.map((line) => {
     line.told = line;
     const item = row(storyClasses[line.sign], line.at, [made("span", "when", shortTime(line.at)), saysOf(line, line)]);
     item.firstChild.tabIndex = -1;
+    item.dataset.later = text("later");
     return item;
   }));
   [...story.children].forEach((item, line) => item.addEventListener("click", () => goToLine(line)));
@@ -72,7 +72,6 @@ function showStory() {
 
 /// The present sentence. Tab leads there; the arrows go on from it.
 function markLine(line) {
-  if (marked !== line) forgetReasons();
   for (const [i, is] of [[marked, false], [line, true]]) {
     const item = story.children[i];
     if (!item) continue;
@@ -82,9 +81,7 @@ function markLine(line) {
     item.firstChild.tabIndex = is ? 0 : -1;
   }
   marked = line;
-  const now = happened[line];
-  element("caption").replaceChildren(...(now ? [made("span", "when", shortTime(now.at)), sentence("says", pick(now.told.says))] : []));
-  if (now) keepInSight(story.children[line]);
+  if (line >= 0) keepInSight(story.children[line]);
 }
 
 /// The last thing that has happened is marked and in sight. What lies ahead is dim, or is not there where the
@@ -100,7 +97,7 @@ function followStory(t) {
     items[i].hidden = hidesAhead && i >= past;
   }
   told = past;
-  element("why").disabled = !past;
+  element("why-line").disabled = !past;
   element("nothing").hidden = past > 0 && happened.length > 0;
   element("nothing").textContent = text(happened.length || hidesAhead ? "nothingYet" : "nothingHappened");
   markLine(line);

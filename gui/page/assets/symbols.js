@@ -56,4 +56,4 @@ function shapePath(pen, view, x, y, r) {
   pen.closePath();
 }
 
-const fontFamily = 'system-ui, "DejaVu Sans", sans-serif';
+const fontFamily = getComputedStyle(document.body).fontFamily;

@@ -19,8 +19,8 @@ function faultRowsOfBar() {
   const byName = new Map();
   for (const fault of faults) {
     const name = own.includes(fault.title[0]) ? fault.title : run.texts.otherFaults;
-    if (!byName.has(name[0])) byName.set(name[0], { name, kind: "fault", spans: [] });
-    byName.get(name[0]).spans.push([fault.begin, fault.end]);
+    if (!byName.has(name[0])) byName.set(name[0], { name, kind: "fault", bars: [] });
+    byName.get(name[0]).bars.push({ begin: fault.begin, end: fault.end, says: fault.scope, tone: "fault" });
   }
   return [...byName.values()];
 }
@@ -30,48 +30,74 @@ function otherStepsOfBar() {
   const others = steps.filter((step) => step.nature !== FAULT);
   if (!others.length) return [];
   const isOne = others.every((step) => step.title[0] === others[0].title[0]);
-  return [{ name: isOne ? others[0].title : run.texts.steps, kind: "step", spans: others.map(({ begin }) => [begin, begin]) }];
+  return [{ name: isOne ? others[0].title : run.texts.steps, kind: "step", bars: others.map(({ begin }) => ({ begin, end: begin, tone: "line" })) }];
 }
 
-let barOf;
+/** @typedef {{begin: number, end: number, tone: string, says?: Both, step?: number}} Bar An end of -1 is none. */
+/** @type {{name: Both, kind: string, bars: Bar[]}[]} A row of the kind "wrong" could answer a question. */
+let barOf = [];
+const endOf = (/** @type {{end: number}} */ { end }) => (end < 0 ? Infinity : end);
+
+function watchedRows() {
+  const states = conditions.map(({ name, spans }) => ({ name, bars: spans.map(([begin, end]) => ({ begin, end, tone: "wait" })) }));
+  // A request stands at the time of its sending, which would show its failure too early.
+  const troubles = [...states, !hidesAhead && run.result?.requests].filter(Boolean).map((track) => ({ ...track, kind: "wrong" }));
+  return [...faultRowsOfBar(), ...otherStepsOfBar(), ...troubles];
+}
+
 function takeBar() {
-  barOf = [...faultRowsOfBar(), ...otherStepsOfBar(), ...conditions.map(({ name, spans }) => ({ name, kind: "wrong", spans }))];
+  barOf = watchedRows();
   slider.min = run.from;
   slider.max = barUntil = run.until;
 }
 
-function spanOfBar([begin, end]) {
-  const piece = document.createElement("i");
-  piece.style.left = shareAt(begin);
-  piece.style.width = "max(3px, " + parseFloat(shareAt(end)) + "% - " + shareAt(begin) + ")";
+/** @type {(piece: HTMLElement, period: {begin: number, end: number}) => void} */
+function placePiece(piece, period) {
+  piece.style.left = shareAt(period.begin);
+  piece.style.width = "max(3px, " + shareAt(endOf(period)) + " - " + shareAt(period.begin) + " - 1px)";
+}
+
+/** @param {Bar} bar */
+function pieceOf(bar) {
+  const piece = made("span", "piece tone-" + bar.tone);
+  if (bar.says) piece.append(made("span", "", (piece.title = spoken(pick(bar.says)))));
+  placePiece(piece, bar);
+  if (bar.step >= 0) addHandles(piece, bar);
   return piece;
 }
 
 function showBar() {
-  barRows.replaceChildren(...barOf.flatMap(({ name, kind, spans }) => {
+  const ROOMY_ROWS = 3, SHORTEST_LABEL = 70;
+  if (building.isDragging) return;
+  barOf = isBuilding() && live.timeline ? builtRows() : watchedRows();
+  barRows.classList.toggle("many", barOf.length > (isBuilding() ? 2 : 1) * ROOMY_ROWS);
+  renew(barRows, barOf.flatMap(({ name, kind, bars }) => {
     const label = made("span", "bar-name " + kind, pick(name)), track = made("span", "track " + kind);
-    track.append(...spans.filter(([begin]) => begin <= barUntil).map(spanOfBar));
+    label.title = pick(name);
+    track.append(...bars.filter(({ begin }) => begin <= barUntil).map(pieceOf));
     return [label, track];
   }));
+  // A cut number would read as another one.
+  for (const words of all(".piece > span").filter((e) => e.clientWidth < Math.min(e.scrollWidth, SHORTEST_LABEL))) words.hidden = true;
   showStops();
   showTicks();
 }
 
-/// Stops stand side by side where they would cover each other.
+/// The steps of an answer, or else the stops. They stand side by side where they would cover each other.
 function showStops() {
-  const track = element("stops"), width = track.clientWidth, wide = 22;
-  const places = stops.map((stop) => ((stop.at - run.from) / barLength()) * width);
+  const track = element("stops"), width = track.clientWidth, wide = 24;
+  const shown = why.steps.length ? why.steps : stops;
+  const places = shown.map((stop) => ((stop.at - run.from) / barLength()) * width);
   for (let i = 1; i < places.length; ++i) places[i] = Math.max(places[i], places[i - 1] + wide);
   for (let i = places.length - 1, most = width; i >= 0; --i, most -= wide) places[i] = Math.min(places[i], most);
-  track.replaceChildren(...stops.map((stop, i) => {
-    const button = made("button", "stop", stop.question ? "?" : "");
-    button.type = "button";
-    // Keys have Page Up and Page Down, and the buttons below.
+  element("stops-name").textContent = shown.length ? text(shown === stops ? "stops" : "steps") : "";
+  track.replaceChildren(...shown.map((stop, i) => {
+    const button = shown === stops ? buttonFor("stop", stop.question ? "?" : "", () => haltAt(stop)) : buttonFor("stop", String(i + 1), () => goToStep(i));
+    // The keys and the buttons beside the scene lead to them.
     button.tabIndex = -1;
     button.title = text(stop.question ? "questionAt" : "stopAt", shortTime(stop.at));
     button.setAttribute("aria-label", button.title);
     button.style.left = places[i] + "px";
-    button.addEventListener("click", () => haltAt(stop));
     return button;
   }));
 }
@@ -88,7 +114,7 @@ function showTicks() {
 
 /// What is wrong is seen when it comes about: the class is asked about it before.
 function followBar(t) {
-  const until = t < run.earlyAxis ? run.earlyAxis : run.until;
+  const until = t < run.earlyAxis && stops.length && !isBuilding() && !why.steps.length ? run.earlyAxis : run.until;
   if (until !== barUntil) {
     slider.max = barUntil = until;
     showBar();
@@ -96,13 +122,16 @@ function followBar(t) {
   slider.value = Math.round(t);
   slider.setAttribute("aria-valuetext", timeText(t));
   element("playline").style.left = shareAt(t);
-  barOf.forEach(({ kind, spans }, i) => {
+  const hides = isQuestionOpen();
+  barOf.forEach(({ kind, bars }, i) => {
     const label = barRows.children[2 * i], track = barRows.children[2 * i + 1];
-    label.classList.toggle("acts", spans.some(([begin, end]) => begin <= t && t < end));
+    label.classList.toggle("acts", bars.some((bar) => bar.begin <= t && t < endOf(bar)));
     // Its place stays: nothing jumps when it comes.
-    label.classList.toggle("ahead", run.stops.some((stop) => stop.question) && kind === "wrong" && !spans.some(([begin]) => begin <= t));
-    if (kind === "wrong") track.style.clipPath = "inset(0 calc(100% - " + shareAt(t) + ") 0 0)";
+    label.classList.toggle("ahead", hides && kind === "wrong" && !bars.some(({ begin }) => begin <= t));
+    track.classList.toggle("untold", hides && kind === "wrong");
+    track.style.clipPath = hides && kind === "wrong" ? "inset(0 calc(100% - " + shareAt(t) + ") 0 0)" : "";
   });
+  if (why.steps.length) return [...element("stops").children].forEach((button, i) => button.classList.toggle("was", i === why.step));
   const reached = stopsReached();
   // The place of a later note could answer a question about a time.
   const open = stops.findIndex((stop, i) => stop.question && i + 1 >= reached);
@@ -116,7 +145,7 @@ function followBar(t) {
 function beginBar() {
   slider.addEventListener("input", () => go(Number(slider.value)));
   const point = (event) => {
-    if (!(event.buttons & 1)) return;
+    if (!(event.buttons & 1) || building.isDragging) return;
     const { left, width } = element("stops").getBoundingClientRect();
     halt(run.from + ((event.clientX - left) / width) * barLength());
   };

@@ -1,4 +1,48 @@
-// Shows the simulator's explanation of an event, a fault or an expectation.
+// Plays the simulator's explanation of the result, an event, a fault or an expectation, step by step.
+
+/** @typedef {{at: number, says: Both, nodes: number[], ways: number[][]}} AnswerStep */
+/** @typedef {{line?: number, expected?: number, result?: boolean}} Subject */
+
+const why = {
+  /** @type {Subject | null} Null while the story is shown. */
+  subject: null,
+  /** @type {Both} */
+  title: ["", ""],
+  /** @type {any} */
+  answer: null,
+  /** @type {AnswerStep[]} */
+  steps: [],
+  step: 0,
+  /** @type {any} The result of the run with the remedy, while both runs are shown. */
+  rival: null,
+};
+
+/** The scene is dimmed only while the playhead stands at the step. */
+const stepHere = () => (why.steps[why.step]?.at === state.t ? why.steps[why.step] : undefined);
+
+/** @param {number} step does nothing if there is no such step */
+function goToStep(step) {
+  if (!why.steps[step]) return;
+  why.step = step;
+  markStep();
+  halt(why.steps[step].at);
+  all("#why-steps li")[step].scrollIntoView({ block: "nearest" });
+}
+
+function markStep() {
+  all("#why-steps li").forEach((item, i) => (i === why.step ? item.setAttribute("aria-current", "step") : item.removeAttribute("aria-current")));
+}
+
+/** @returns {HTMLElement} */
+function stepsBlock() {
+  const list = resultPart("ol", "", why.steps.map(({ at, says }, i) => {
+    const button = buttonFor("", "", () => goToStep(i));
+    button.append(made("b", "numeral", String(i + 1)), resultPart("span", "", [made("small", "", shortTime(at)), sentence("says", pick(says))]));
+    return resultPart("li", "", [button]);
+  }));
+  const [back, on] = [-1, 1].map((by) => Object.assign(buttonFor("quiet icon-right" + (by < 0 ? " mirrored" : ""), "", () => step(by)), { title: text(by < 0 ? "before" : "next") }));
+  return Object.assign(resultPart("div", "", [back, list, on]), { id: "why-steps" });
+}
 
 /**
  * Lays out the lines of an explanation. Events and differences become rows of tables.
@@ -14,7 +58,11 @@ function explanationBlocks(lines) {
       rest.append(made("summary", "", pick(says)), ...explanationBlocks(lines.slice(position + 1)));
       return [...blocks, rest];
     }
-    if (!["step", "event", "remark", "occurrence", "part", "difference"].includes(kind)) {
+    if (kind === "step") {
+      if (lines[position + 1]?.[0] !== "step") blocks.push(stepsBlock());
+      continue;
+    }
+    if (!["event", "remark", "occurrence", "part", "difference"].includes(kind)) {
       blocks.push(made("p", `why-${kind}`));
       blocks[blocks.length - 1].append(sentence("", pick(says)));
       continue;
@@ -22,59 +70,85 @@ function explanationBlocks(lines) {
     const last = blocks[blocks.length - 1];
     const table = last instanceof HTMLTableElement ? last : document.createElement("table");
     if (table !== last) blocks.push(table);
-    table.className = cells.length ? "why-differences" : kind === "step" ? "why-events why-steps" : "why-events";
+    table.className = cells.length ? "why-differences" : "why-events";
     const row = table.insertRow();
-    if (kind === "step") row.insertCell().append(made("b", "", String(table.rows.length)));
     for (const cell of cells.length ? [says, ...cells] : [time, says]) row.insertCell().append(sentence("", pick(cell)));
   }
   return blocks;
 }
 
+function showWhy() {
+  element("reasons").hidden = !why.subject;
+  document.body.classList.toggle("two-runs", Boolean(why.rival));
+  if (!why.subject) return;
+  const { lines = [], remedy, tried } = why.answer ?? { tried: 0 };
+  // The title has the heading of the result.
+  const shown = lines.filter((/** @type {any} */ _, /** @type {number} */ i) => !remedy?.lines.includes(i) && !(i === 0 && why.subject.result && !run.result.isExpectation));
+  element("why-subject").replaceChildren(text("why") + " ", sentence("", pick(why.title)));
+  const wasOpen = all("#why-answer details[open]").length > 0;
+  renew(element("why-answer"), [...explanationBlocks(shown),
+    tried === undefined ? buttonFor("", text("diagram"), () => openPicture("diagram")) : made("p", "tried", text("tried", tried))]);
+  for (const details of all("#why-answer details")) details.toggleAttribute("open", wasOpen);
+  markStep();
+  element("remedy").hidden = !remedy;
+  if (!remedy) return;
+  element("remedy-says").replaceChildren(sentence("", pick(remedy.says)));
+  element("remedy-price").replaceChildren(sentence("", pick(remedy.price)));
+  element("side-by-side").textContent = text(why.rival ? "oneRun" : "bothRuns");
+  if (!why.rival) return;
+  element("own-title").replaceChildren(made("small", "", text("thisRun")), ...resultWords(run.result));
+  element("rival-title").replaceChildren(made("small", "", spoken(pick(remedy.change))), ...resultWords(why.rival));
+}
+
 /**
- * Shows the first answer at once, and then improves it. Removing `box` from the page cancels the work.
- * @param {{line: number} | {expected: number}} subject
- * @param {HTMLElement} box
+ * Shows the first answer at once, and then improves it. Another subject cancels the work.
+ * @param {Subject} subject
+ * @param {Both} title
  */
-async function explainIn(subject, box) {
-  for (let tries = false; box.isConnected; tries = true) {
-    const { lines, tried } = await ask({ ask: "why", ...subject, tries });
-    if (!lines) return box.remove();
-    const draws = made("button", "", text("diagram"));
-    draws.addEventListener("click", () => openDiagram(subject));
-    box.replaceChildren(...explanationBlocks(lines), draws);
-    if (tried === undefined) return;
-    box.append(made("p", "tried", text("tried", tried)));
+async function askWhy(subject, title) {
+  showTab("watch");
+  closeWhy();
+  play(false);
+  Object.assign(why, { subject, title });
+  showWhy();
+  element("reasons").focus();
+  if (!(await inTurn(prepare))) return closeWhy();
+  for (let tries = false; why.subject === subject; tries = true) {
+    const answer = await ask({ ask: "why", ...subject, tries });
+    if (why.subject !== subject) return;
+    if (!answer.lines) return complain(answer.problems || answer.trouble), closeWhy();
+    const hasOtherSteps = JSON.stringify(answer.steps) !== JSON.stringify(why.steps);
+    Object.assign(why, { answer, steps: answer.steps });
+    showWhy();
+    if (hasOtherSteps) layOut(), goToStep(0);
+    if (answer.tried === undefined) return;
   }
 }
 
-async function askWhy() {
+function askWhyLine() {
   const line = lineAt(state.t);
-  if (line < 0) return;
-  play(false);
-  if (!(await prepare()) || line !== lineAt(state.t)) return;
-  // The explanation takes the room of the table that compares two runs.
-  element("difference").open = false;
-  const box = made("div", "reasons");
-  element("reasons").replaceChildren(sentence("subject", shortTime(happened[line].at) + ": " + pick(happened[line].says)), box);
-  element("reasons").hidden = false;
-  await explainIn({ line }, box);
+  if (line >= 0 && isLive()) askWhy({ line }, happened[line].says);
 }
 
-function forgetReasons() {
-  element("reasons").hidden = true;
-  element("reasons").replaceChildren();
+function closeWhy() {
+  if (!why.subject) return;
+  const opener = element(why.subject.result ? "why" : "why-line"), hadFocus = element("reasons").contains(document.activeElement);
+  Object.assign(why, { subject: null, answer: null, steps: [], step: 0, rival: null });
+  rivalScene.data = null;
+  showWhy();
+  layOut();
+  if (hadFocus) opener.focus();
 }
 
-/**
- * Opens or closes the explanation below an expectation.
- * @param {number} expected its position
- * @param {HTMLElement} home
- */
-async function askWhyExpected(expected, home) {
-  const open = home.querySelector(".reasons");
-  if (open) return open.remove();
-  const box = made("div", "reasons");
-  home.append(box);
-  if (await prepare()) await explainIn({ expected }, box);
-  else box.remove();
+/** Shows the run with the remedy beside this one, or takes it away. */
+async function toggleRival() {
+  const { answer } = why;
+  const other = why.rival ? {} : await ask({ ask: "rival", sets: answer.remedy.sets });
+  if (why.answer !== answer) return;
+  complain(other.problems || other.trouble);
+  why.rival = other.run?.result;
+  Object.assign(rivalScene, { data: other.run?.scenes, traffic: other.run && new Traffic(other.run) });
+  showWhy();
+  layOut();
+  element("scenes").scrollIntoView({ block: "nearest" });
 }

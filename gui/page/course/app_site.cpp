@@ -4,7 +4,6 @@
 #include "gui/page/embedded_assets.hpp"
 #include "gui/page/live_cluster.hpp"
 #include "sim/base/say.hpp"
-#include "sim/pictures/icons.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -18,6 +17,7 @@ constexpr std::pair<std::string_view, Text> kAppTexts[] = {
     {"drop",
      {"Drop your settings, logs, scenario or sheet here",
       "Suelte aquí ajustes, registros, un escenario o su tarea"}},
+    {"find", {"Search the scenarios", "Buscar en los escenarios"}},
     {"survives", {"survives", "resiste"}},
     {"downed", {"downed", "de baja"}},
     {"split", {"split brain", "dividido"}},
@@ -63,7 +63,7 @@ constexpr std::pair<std::string_view, Text> kAppTexts[] = {
     {"done", {"Finished.", "Terminado."}},
     {"watch", {"Watch a run", "Ver una ejecución"}},
     {"save", {"Save the report", "Guardar el informe"}},
-    {"link", {"Copy a link", "Copiar un enlace"}},
+    {"link", {"Copy link", "Copiar enlace"}},
     {"linkCopied",
      {"Copied. The link has the modelled values, and no file.",
       "Copiado. El enlace lleva los valores modelados, y ningún archivo."}},
@@ -102,11 +102,6 @@ std::string pairs_json(const NamedTexts& texts) {
   return out.close(']').take();
 }
 
-std::string icon_svg(Icon icon) {
-  return fmt::format(R"(<svg viewBox="0 0 24 24" aria-hidden="true"><path d="{}"/><path d="{}"/></svg>)",
-                     paths_of(icon).outline, paths_of(icon).filled);
-}
-
 }  // namespace
 
 NamedTexts app_files(const std::vector<FilledShelf>& shelves, const NamedTexts& scenarios,
@@ -129,16 +124,12 @@ NamedTexts app_files(const std::vector<FilledShelf>& shelves, const NamedTexts& 
       .key("example")
       .value(pairs_json(example))
       .close('}');
-  const std::string start = fill_page(app_markup(), {{"lang", language == Language::spanish ? "es" : "en"},
-                                                     {"data", data.take()},
-                                                     {"member", icon_svg(Icon::member)},
-                                                     {"store", icon_svg(Icon::store)},
-                                                     {"registry", icon_svg(Icon::registry)},
-                                                     {"runtime", icon_svg(Icon::runtime)}});
+  const std::string start =
+      fill_page(app_markup(), {{"lang", language == Language::spanish ? "es" : "en"}, {"data", data.take()}});
   return {
       {"index.html", start},
       {std::string(kAppScriptFile), std::string(app_script())},
-      {"netsplit-app.css", with_paints(fmt::format("{}{}", clusters::report_style(), app_style()))},
+      {"netsplit-app.css", std::string(clusters::report_style()) + with_paints(app_style())},
       {"netsplit-scenarios.js", "globalThis.netsplitScenarios = " + pairs_json(scenarios) + ";\n"},
       {"scenarios.html",
        to_html(shelves, [](const ScenarioCard& card) { return run_address(card.name); }, true, language)}};

@@ -33,6 +33,8 @@ constexpr std::pair<std::string_view, Text> kLabTexts[] = {
      {"There has been no progress for 30 s. If your program has an endless loop, press Stop.",
       "No hay avances desde hace 30 s. Si su programa tiene un bucle infinito, pulse Parar."}},
     {"stopped", {"Stopped.", "Parado."}},
+    {"watch", {"Watch this run", "Ver esta ejecución"}},
+    {"close", {"Back to the program", "Volver al programa"}},
     {"allEvents", {"All events", "Todos los eventos"}},
     {"diagram", {"The sequence diagram of these events", "El diagrama de secuencia de estos eventos"}},
     {"tooLarge", {"A program may have at most {0} kB.", "Un programa puede ocupar {0} kB como mucho."}},

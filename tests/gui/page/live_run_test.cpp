@@ -3,6 +3,7 @@
 #include "gui/page/live_run.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <fstream>
 #include <iterator>
 #include <vector>
@@ -49,12 +50,18 @@ std::string shown_fingerprint(const Json& answer) {
   return shown;
 }
 
-/// What can be done, by its words.
-Json step_called(const Json& deeds, const std::string& words) {
-  for (const Json& deed : deeds.items())
-    if (deed.find("says")->items()[0].text() == words) return *deed.find("step");
-  FAIL("nothing is called " << words << " in " << to_json_text(deeds));
-  return {};
+/// Applies one edit of the builder to the question's text.
+Json edit(LiveRun& run, Json& question, const Json& parts) {
+  Json asked = Json(question)
+                   .add("ask", "build")
+                   .add("open", Json::array({Json("section:lines")}))
+                   .add("chosen", Json::array());
+  for (const JsonMember& part : parts.members()) asked.add(part.key, part.value);
+  Json answer = answer_of(run, asked);
+  INFO(to_json_text(answer));
+  REQUIRE(answer.find("text") != nullptr);
+  question.add("text", *answer.find("text"));
+  return answer;
 }
 
 }  // namespace live_run_test
@@ -68,9 +75,8 @@ TEST_CASE("what is done by hand in a page is a scenario, and its file the run th
   CHECK(first.find("difference") == nullptr);
   CHECK(shown_fingerprint(first) == fingerprint_of(scenario_text("netsplits/two-halves.json")));
 
-  const Json deeds =
-      answer_of(run, Json{{"ask", "deeds"}, {"nodes", Json::array({0, 1})}, {"at", 10'000'000}});
-  question.add("steps", Json::array({step_called(deeds, "Crash a and b")}));
+  // Links of earlier versions have such steps.
+  question.add("steps", json_or_text(R"([{"at": "10000000001ns", "crash": "a, b"}])"));
   const Json second = answer_of(run, question);
   CHECK(shown_fingerprint(second) != shown_fingerprint(first));
   CHECK(second.at("/difference/at")->integer() == 10'000'000);
@@ -169,11 +175,9 @@ TEST_CASE("a page builds a cluster of seven, and shows how each strategy ends wi
   };
   for (const char* wrong : {"0", "", "7x", "201"}) CHECK(resize(wrong).find("problems") != nullptr);
   question.add("text", *resize("7").find("text"));
-  CHECK(answer_of(run, question.add("ask", "run")).at("/setup/build/nodes")->integer() == 7);
+  CHECK(answer_of(run, question.add("ask", "run")).at("/run/nodes")->items().size() == 7);
 
-  const Json deeds =
-      answer_of(run, Json{{"ask", "deeds"}, {"nodes", Json::array({5, 6})}, {"at", 30'000'000}});
-  question.add("steps", Json::array().push(*deeds.at("/0/step"))).add("ask", "endings");
+  question.add("steps", json_or_text(R"([{"at": "30s", "split": "f, g | rest"}])")).add("ask", "endings");
   const auto own_ending = [&] {
     const Json answer = answer_of(run, question);
     for (const Json& row : answer.find("rows")->items())
@@ -186,4 +190,51 @@ TEST_CASE("a page builds a cluster of seven, and shows how each strategy ends wi
   CHECK(own_ending() == "5 left");
   CHECK(json_or_text(build("alternative", "down-all").find("text")->text()).at("/params/strategy")->text() ==
         "down-all");
+}
+
+TEST_CASE("an empty system gets groups and lines, and a crash of its database fails requests") {
+  LiveRun run;
+  Json question{{"ask", "run"}, {"file", "mine.json"}};
+  edit(run, question, {{"recipe", "empty"}});
+  for (const char* protocol : {"load", "server", "server"})
+    edit(run, question, {{"row", "add-group"}, {"value", protocol}});
+  edit(run, question, {{"row", "line.load.load.targets"}, {"value", "server"}});
+  edit(run, question, {{"row", "line.server.server.depends-on"}, {"value", "server-2"}});
+  edit(run, question, {{"verb", "crash"}, {"chosen", Json::array({Json(2)})}, {"at", 20'400'000}});
+  CHECK(json_or_text(question["text"].text()).at("/timeline/0/at")->text() == "20s");
+  const Json answer = answer_of(run, question);
+  CHECK(answer.at("/run/nodes")->items().size() == 3);
+  CHECK(answer.at("/run/result/lead/0")->text().ends_with("requests fail"));
+}
+
+TEST_CASE("the result of a run with invariants counts and explains only what the user sees") {
+  LiveRun run;
+  const Json answer = answer_of(run, asked("run", "../tests/data/scenes/patroni.json"));
+  CHECK(answer.at("/run/result/lead/0")->text() == "47 confirmed writes missing at the end");
+  CHECK(answer.at("/run/result/rest/0")->text().ends_with("1 of 1 expectation is not met"));
+  Json why;
+  while (why.at("/steps/0") == nullptr) {
+    why = answer_of(run, {{"ask", "why"}, {"result", true}});
+    REQUIRE((why.find("tried") != nullptr || why.at("/steps/0") != nullptr));
+  }
+  CHECK(why.at("/steps/0/at")->integer() == 20'000'000);
+}
+
+TEST_CASE("a study's share of failed requests follows the length of the outage") {
+  LiveRun run;
+  Json question{{"ask", "study"},
+                {"file", "x.json"},
+                {"setting", "/timeline/0/for"},
+                {"values", "10s, 40s"},
+                {"seeds", "3"}};
+  question.add("text", R"({"length": "100500ms", "nodes": {"app": {"stack": [{"server": {"service": "1us"}}]},
+    "u": {"stack": [{"load": {"targets": "app", "arrivals": "steady", "rate": "10/s", "patience": "50ms"}}]}},
+    "timeline": [{"at": "20s", "crash": "app", "for": "1s"}]})");
+  Json answer = answer_of(run, question);
+  REQUIRE(answer.find("done") != nullptr);
+  while (answer["done"].integer() < 6) answer = answer_of(run, {{"ask", "study"}});
+  CHECK(std::abs(std::stod(answer.at("/columns/0/cells/0/0")->text()) - 10) < 0.5);
+  CHECK(std::abs(std::stod(answer.at("/columns/0/cells/1/0")->text()) - 40) < 0.5);
+  for (const char* wrong : {"10", "", "1s..13s step 1s"})
+    CHECK(answer_of(run, Json(question).add("values", wrong)).find("problems") != nullptr);
 }

@@ -58,6 +58,13 @@ bool is_shown(const std::string& selector) {
                           "').getClientRects().length > 0)") == "true";
 }
 
+std::string scene_label() { return browser().script("return document.getElementById('map').ariaLabel"); }
+
+void click_in_menu(const std::string& selector) {
+  browser().click("#open-menu");
+  browser().click(selector);
+}
+
 void wait(int milliseconds) { std::this_thread::sleep_for(std::chrono::milliseconds(milliseconds)); }
 
 void settle() {

@@ -36,6 +36,9 @@ std::int64_t playhead_after(std::int64_t place);
 /// Of the first element that the CSS selector finds.
 std::string shown_text(const std::string& selector);
 bool is_shown(const std::string& selector);
+/// The description of the scene for a screen reader.
+std::string scene_label();
+void click_in_menu(const std::string& selector);
 
 void wait(int milliseconds);
 /// Until the page has drawn what was asked of it, however slow the machine is.

@@ -43,7 +43,7 @@ TEST_CASE("a replay plays, pauses and goes where the slider goes, without a netw
   browser().type("#playhead", kEnd);
   settle();
   CHECK(playhead() == 180'000'000);
-  CHECK(shown_text("#clock") == "t = 3 min 0.00 s");
+  CHECK(shown_text("#clock") == "3 min 0.00 s");
   browser().type("#playhead", kHome);
   settle();
   CHECK(playhead() == 0);
@@ -57,7 +57,7 @@ TEST_CASE("all else that a replay has of its run is behind one button") {
   const Page page("arena/3-2.json");
   browser().open(page.url() + "#t=0");
   CHECK_FALSE(is_shown("#lanes"));
-  browser().click("#details");
+  click_in_menu("#details");
   settle();
   CHECK(painted("lanes") == "true");
   // Nothing is decided yet, and the page does not tell what will be.
@@ -69,13 +69,13 @@ TEST_CASE("all else that a replay has of its run is behind one button") {
   settle();
   CHECK(playhead() > 30'000'000);
   CHECK(playhead() < 40'000'000);
-  CHECK(shown_text("#acting").find("separates a and b from c, d and e") != std::string::npos);
+  CHECK(scene_label().find("separates a and b from c, d and e") != std::string::npos);
   browser().script("document.querySelector('#expected li:last-child button').click()");
   settle();
   // When `goes` was decided.
   CHECK(playhead() > 60'000'000);
   CHECK(playhead() < 74'000'000);
-  browser().click("#details");
+  click_in_menu("#details");
   settle();
   CHECK_FALSE(is_shown("#lanes"));
   check_alone(page);
@@ -90,7 +90,7 @@ TEST_CASE("a replay begins where its address or its author says, and speaks both
   browser().open(page.url() + "#t=45&lang=es");
   settle();
   CHECK(playhead() == 45'000'000);
-  CHECK(shown_text("#clock") == "t = 45,00 s");
+  CHECK(shown_text("#clock") == "45,00 s");
   CHECK(shown_text("#play").find("Reproducir") != std::string::npos);
   CHECK(browser().script("return document.documentElement.lang") == "es");
   browser().click("[data-language=en]");
@@ -166,4 +166,19 @@ TEST_CASE("a lesson's page shows its chart only after the run has been played") 
   CHECK(is_shown("#chart img"));
   CHECK(browser().script("return String(document.querySelector('#chart img').naturalWidth)") == "1100");
   check_alone(page);
+}
+
+TEST_CASE("a page states the result of the whole run, unless a question is open") {
+  const Page plain("../tests/data/scenes/raft.json");
+  browser().open(plain.url() + "#t=0&lang=en");
+  CHECK(shown_text("#outcome b") == "7 of 60 requests fail.");
+  check_alone(plain);
+
+  const Page lesson("arena/3-2.json");
+  browser().open(lesson.url() + "#t=50&lang=en");
+  CHECK(shown_text("#outcome") == "Hidden while a question is open.");
+  browser().click("#show-outcome");
+  settle();
+  CHECK(shown_text("#outcome").find("2 members shut down") != std::string::npos);
+  check_alone(lesson);
 }

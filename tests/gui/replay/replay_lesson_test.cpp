@@ -176,7 +176,7 @@ TEST_CASE("a step that repairs, or that people just do, is no fault") {
   settle();
   CHECK(shown_text("#happened li.repair").find("↺ restart-1") != std::string::npos);
   CHECK(shown_text("#happened li.deed").find(" gets the command to leave the cluster") != std::string::npos);
-  CHECK(shown_text("#acting") == "no active fault");
+  CHECK(scene_label().find("no active fault") != std::string::npos);
   CHECK(browser().script("return String(document.querySelectorAll('#happened li.fault').length)") == "1");
   check_alone(page);
 }
@@ -338,7 +338,6 @@ TEST_CASE("a line on what several nodes do names only those that have done it by
   CHECK(shown_text("#happened li.now .says").find("s17 learns that s7 is down") == 0);
   go_to(23);
   CHECK(shown_text("#happened li.now .says").find("s2, s11, s13 and s17 learn that s7 is down") == 0);
-  CHECK(shown_text("#caption .says") == "s2, s11, s13 and s17 learn that s7 is down");
   check_alone(page);
 }
 

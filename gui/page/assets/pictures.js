@@ -1,0 +1,69 @@
+// The dialog that shows and saves a picture: the scene, the sequence diagram, the chart or the animation.
+
+/** Counts the requests, so that a late answer replaces no newer picture. */
+let picturesAsked = 0;
+
+/**
+ * @param {{svg: Both}} drawing
+ * @param {string} kind
+ * @param {string} format "svg" or "png"
+ */
+async function savePicture(drawing, kind, format) {
+  // Browsers refuse a larger canvas.
+  const LONGEST_SIDE = 16000, name = `${run.scenario.split("/").pop()}-${kind}.${format}`;
+  if (format === "svg") return offerFile(name, pick(drawing.svg), "image/svg+xml");
+  const image = Object.assign(new Image(), { src: svgAddress(pick(drawing.svg)) });
+  await image.decode();
+  const scale = Math.min(2, LONGEST_SIDE / image.height), canvas = Object.assign(made("canvas"), { width: image.width * scale, height: image.height * scale });
+  canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
+  canvas.toBlob((/** @type {Blob} */ png) => offerFile(name, png, "image/png"));
+}
+
+/** A recorded page has no simulator that could draw a slide, so it offers the pixels of its scene. */
+function paintedScene() {
+  const size = `width="${mapCanvas.width}" height="${mapCanvas.height}"`;
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" ${size}><rect ${size} fill="${colour("--panel")}"/><image ${size} href="${mapCanvas.toDataURL()}"/></svg>`;
+  return { svg: [svg, svg], says: [captionAt(state.t), captionAt(state.t)], dark: {} };
+}
+
+/**
+ * @param {string} kind
+ * @returns {Promise<any>}
+ */
+async function drawingOf(kind) {
+  if (kind === "chart") return run.chart;
+  if (!isLive() || !(await inTurn(prepare))) return kind === "scene" ? paintedScene() : run.diagram ?? {};
+  return ask({ ask: "picture", kind, ...why.subject, at: Math.floor(state.t), language: document.documentElement.lang,
+    period: element("diagram-period").value.trim(), nodes: element("diagram-nodes").value.trim() });
+}
+
+/** @param {string} kind */
+async function openPicture(kind) {
+  const number = ++picturesAsked, has = { scene: true, diagram: run.diagram || isLive(), chart: run.chart, animation: isLive() };
+  play(false);
+  if (!element("diagram").open) element("diagram-excerpt").reset(), element("diagram").showModal();
+  for (const button of all("[data-picture]")) {
+    button.hidden = !has[button.dataset.picture] || (button.dataset.picture !== "scene" && !why.subject && isQuestionOpen());
+    button.setAttribute("aria-pressed", String(button.dataset.picture === kind));
+  }
+  element("diagram-excerpt").hidden = kind !== "diagram" || !isLive();
+  element("save-png").hidden = kind === "animation";
+  const show = (/** @type {any} */ drawing) => {
+    element("diagram-trouble").textContent = drawing.svg ? "" : pick(drawing.problems || drawing.trouble || run.texts.running);
+    element("diagram-picture").replaceChildren(...(drawing.svg ? [themedPicture(drawing, text(kind))] : []));
+    for (const format of ["svg", "png"]) Object.assign(element("save-" + format), { disabled: !drawing.svg, onclick: () => savePicture(drawing, kind, format) });
+  };
+  show({});
+  const drawing = await drawingOf(kind);
+  if (number === picturesAsked) show(drawing);
+}
+
+function beginPictures() {
+  for (const button of all("[data-picture]")) button.addEventListener("click", () => openPicture(button.dataset.picture));
+  element("open-picture").addEventListener("click", () => openPicture("scene"));
+  element("open-diagram").addEventListener("click", () => openPicture("diagram"));
+  element("diagram-excerpt").addEventListener("submit", (event) => {
+    event.preventDefault();
+    openPicture("diagram");
+  });
+}

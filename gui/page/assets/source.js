@@ -1,0 +1,52 @@
+// The editor for the scenario's text, and files that the user opens or drops.
+
+/** Unit: megabytes. */
+const LARGEST_SCENARIO = 8;
+
+/**
+ * Opens the editor, at the line of the last error if there is one.
+ * @param {string} file
+ */
+function editFile(file) {
+  const LINES_ABOVE = 5, field = element("text"), lines = field.value.split("\n"), line = live.wrongLine;
+  element("text-name").textContent = file;
+  element("source").showModal();
+  numberLines(field);
+  field.focus();
+  const begin = lines.slice(0, Math.max(line - 1, 0)).reduce((sum, one) => sum + one.length + 1, 0);
+  field.setSelectionRange(begin, begin + (lines[line - 1] ?? "").length);
+  field.scrollTo(0, (field.scrollHeight * (line - LINES_ABOVE)) / lines.length);
+}
+
+/** @param {string} file */
+async function runText(file) {
+  const written = { ...untouched, file, text: element("text").value }, isFirst = document.body.classList.contains("opening");
+  const isOther = isFirst || file !== live.now.file;
+  element("source").close();
+  if (isFirst) live.first = written;
+  if (!(await (isFirst ? inTurn(() => runAgain(written)) : change(() => written)))) return element("complaint").hidden && !isFirst ? undefined : editFile(file);
+  if (isOther) showOpened(0);
+}
+
+/** @param {File} [file] */
+async function takeFile(file) {
+  if (!file) return;
+  if (file.size > LARGEST_SCENARIO * 1e6) return complain(run.texts.tooLarge.map((words) => fill(words, [LARGEST_SCENARIO])));
+  const content = await textOfFile(file);
+  if (content.includes("\0") || !content.includes("{")) return complain(run.texts.noScenario.map((words) => fill(words, [file.name])));
+  element("text").value = content;
+  await runText(file.name);
+}
+
+function beginSource() {
+  element("text").addEventListener("input", () => numberLines(element("text")));
+  element("run-text").addEventListener("click", () => runText(element("text-name").textContent));
+  element("edit-text").addEventListener("click", () => editFile(live.wrongLine ? element("text-name").textContent : live.now.file));
+  element("open-file").addEventListener("click", () => element("file").click());
+  element("file").addEventListener("change", ({ target }) => takeFile(target.files[0]).then(() => (target.value = "")));
+  document.addEventListener("dragover", (event) => event.preventDefault());
+  document.addEventListener("drop", (event) => {
+    event.preventDefault();
+    takeFile(event.dataTransfer.files[0]);
+  });
+}
