@@ -24,9 +24,6 @@ constexpr std::array kBuilderButtons = {Text{"Undo", "Deshacer"}, Text{"Share as
 constexpr Text kBuilderSwitch{"Watch or build", "Observar o construir"};
 constexpr Text kBuilderExample{"Choose an example. It opens in the builder.",
                                "Elija un ejemplo. Se abrirá en «Construir»."};
-constexpr Text kBuilderOutdated{
-    "The run has changed. Expectations that it does not meet: {}. Questions and notes from before the change: {}.\n\nRemove them, and the description, before saving?",
-    "La ejecución ha cambiado. Expectativas que no cumple: {}. Preguntas y notas anteriores al cambio: {}.\n\n¿Quitarlas, junto con la descripción, antes de guardar?"};
 
 }  // namespace
 
@@ -107,7 +104,7 @@ bool MainWindow::ask_about_outdated() {
                     notes = run->blueprint->scenario.bookmarks.size();
   if (unmet + notes == 0) return true;
   const auto answer =
-      QMessageBox::question(this, QStringLiteral("netsplit"), desk_.text(kBuilderOutdated, unmet, notes),
+      QMessageBox::question(this, QStringLiteral("netsplit"), desk_.text(builder::kAskOutdated, unmet, notes),
                             QMessageBox::Yes | QMessageBox::No | QMessageBox::Cancel, QMessageBox::No);
   if (answer == QMessageBox::Yes) desk_.change([&](Json& tree) { builder::drop_outdated(tree, *run); });
   return answer != QMessageBox::Cancel;

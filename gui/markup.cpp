@@ -51,7 +51,9 @@ QString markup_of(const Explanation& explanation, const Desk& desk) {
     if (!rows.isEmpty()) html += QStringLiteral("<table cellspacing=\"3\">%1</table>").arg(rows);
     rows.clear();
   };
-  for (const ExplanationLine& line : explanation.lines) {
+  for (ExplanationLine line : explanation.lines) {
+    if (line.kind == Kind::step)
+      line.text = step_words(explanation.steps.at(line.number - 1), desk.lesson().get());
     const QString row = row_markup(line, desk);
     rows += row;
     if (!row.isEmpty()) continue;

@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "gui/model/builder/expectations.hpp"
 #include "gui/model/edit/declared_params.hpp"
 #include "gui/model/edit/setup.hpp"
 #include "gui/page/live_cluster.hpp"
@@ -63,7 +64,8 @@ std::string setup_answer(const AskedScenario& asked) {
     out.open('[').text(variant.name).text(variant.title).text(variant.about).close(']');
   out.close(']').key("params").open('[');
   for (const DeclaredParam& param : declared_params(asked.set, *asked.set_blueprint)) {
-    out.open('{').key("name").text(param.name).key("usual").text(param.usual).key("value").text(param.value);
+    out.open('{').key("name").text(param.name).key("usual").text(param.usual).key("value").text(param.used);
+    out.key("setting").text(param.setting);
     out.key("label").text(UserText{param.name, param.name});
     out.key("help").text(say(param.help)).key("choices").open('[');
     for (const DeclaredParam::Choice& choice : param.choices)
@@ -214,7 +216,9 @@ std::string LiveRun::rival(const Json& question) const {
 }
 
 std::string LiveRun::save(const Json& question) const {
-  const AskedScenario asked = scenario_in(question);
+  AskedScenario asked = scenario_in(question);
+  if (player_ && is_true_in(question, "dropsOutdated"))
+    asked.draft.edit([&](Json& tree) { builder::drop_outdated(tree, player_->recording()); });
   const std::string name = name_by_hand(asked.draft.path());
   return ReplayJson()
       .open('{')

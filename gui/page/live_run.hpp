@@ -45,6 +45,7 @@ class LiveRun {
   /// - picture: the "kind" scene, animation or diagram. A diagram takes the subject of why, a "period" and
   /// "nodes".
   /// - save: a scenario as for run: {"name", "text"}, a file that anybody can run.
+  ///   With {"dropsOutdated": true}, it lacks the texts and expectations that do not fit the last run.
   /// - open, form, build, endings, lengths: see live_run_build.hpp.
   /// - settings, study: see live_study.hpp.
   /// - cluster: see LiveCluster. The step "read" begins another cluster.

@@ -172,7 +172,7 @@ void write_timeline(const Json& tree, const Recording& run, const Lesson& lesson
   for (const builder::Track& track : builder::effect_tracks(tree, run, &lesson)) write_track(track, out);
   out.close(']')
       .key("warning")
-      .text(builder::is_empty_system(run.blueprint->scenario) ? UserText{} : warning_line(&lesson))
+      .text(run.blueprint->scenario.node_count() == 1 ? UserText{} : warning_line(&lesson))
       .close('}');
 }
 

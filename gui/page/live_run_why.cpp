@@ -20,9 +20,10 @@ WhySubject subject_in(const Json& question, const Lesson& lesson) {
 }
 
 /// A way is [from, to, whether its message arrives, the message's name].
-void write_answer_step(const AnswerStep& step, const Recording& recording, ReplayJson& out) {
+void write_answer_step(const AnswerStep& step, const Recording& recording, const Lesson& lesson,
+                       ReplayJson& out) {
   const Reasons reasons(recording, step);
-  out.open('{').key("at").time(step.time).key("says").text(step.says).key("nodes").open('[');
+  out.open('{').key("at").time(step.time).key("says").text(step_words(step, &lesson)).key("nodes").open('[');
   for (std::uint32_t node = 0; node < recording.blueprint->scenario.node_count(); ++node)
     if (reasons.tells_of(NodeId{node})) out.number(node);
   out.close(']').key("ways").open('[');
@@ -41,8 +42,7 @@ void write_remedy(const Remedy& remedy, const UserText& says, const Explanation&
   out.open('{')
       .key("says")
       .text(says)
-      .key("change")
-      .text(remedy.change)
+
       .key("price")
       .text(price_text(remedy));
   out.key("sets").open('[');
@@ -88,15 +88,18 @@ std::string LiveRun::why(const Json& question) {
     out.close(']');
   }
   out.close(']').key("steps").open('[');
-  for (const AnswerStep& step : answer.steps) write_answer_step(step, player_->recording(), out);
+  for (const AnswerStep& step : answer.steps)
+    write_answer_step(step, player_->recording(), replay_->lesson, out);
   // Pages of earlier versions may load this engine. They read two lists of sentences.
   out.close(']').key("otherwise").open('[').close(']').key("because").open('[');
   for (const ExplanationLine& line : answer.lines)
     if (line.cells.empty()) out.text(joined(line.when, ": ", line.text));
   out.close(']');
   if (const Remedy* const remedy = builder::confirmed_remedy(answer))
-    write_remedy(*remedy, builder::result_with(*remedy, draft_.settled_tree(), *replay_->blueprint), answer,
-                 out.key("remedy"));
+    write_remedy(*remedy,
+                 is_true_in(question, "result") ? result_explainer().result_with(*remedy)
+                                                : builder::holds_with(*remedy),
+                 answer, out.key("remedy"));
   if (answer.progress) out.key("tried").number(static_cast<std::int64_t>(*answer.progress * 100));
   return out.close('}').take();
 }

@@ -115,6 +115,7 @@ void write_result(const Lesson& lesson, ReplayJson& out) {
   const RunResult& result = lesson.result;
   out.key("result").open('{').key("lead").text(result.lead).key("rest").text(result.rest);
   out.key("isBad").number(result.is_bad ? 1 : 0).key("hasReason").number(result.has_reason() ? 1 : 0);
+  out.key("warning").text(warning_line(&lesson));
   out.key("isExpectation").number(result.expectation ? 1 : 0);
   if (lesson.numbers && lesson.numbers->total.not_ok > 0)
     write_track(builder::requests_track(*lesson.numbers), out.key("requests"));

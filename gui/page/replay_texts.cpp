@@ -1,5 +1,6 @@
 // What the page of a replay says by itself.
 
+#include "gui/model/builder/expectations.hpp"
 #include "gui/model/builder/tools.hpp"
 #include "gui/model/edit/action_words.hpp"
 #include "gui/model/playback/long_run_words.hpp"
@@ -17,7 +18,7 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"pause", {"Pause", "Pausa"}},
     {"nextQuestion", {"Next question", "Pregunta siguiente"}},
     {"nextStop", {"Next stop", "Parada siguiente"}},
-    {"toEnd", {"To the end", "Al final"}},
+    {"toEnd", {"To the end", "Ir al final"}},
     {"back", {"Back", "Atrás"}},
     {"chart", {"Chart", "Gráfica"}},
     {"diagram", {"Sequence diagram", "Diagrama de secuencia"}},
@@ -92,10 +93,10 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
      {"That line leaves all nodes on one side.", "Esa línea deja todos los nodos en un mismo lado."}},
     {"nodes", {"Nodes", "Nodos"}},
     {"system", {"System", "Sistema"}},
-    {"endings", {"Every strategy, this fault", "Cada estrategia, con este fallo"}},
+    {"endings", {"Every choice, this fault", "Cada opción, con este fallo"}},
     {"difference", {"What changed", "Qué cambió"}},
     {"partsAt", {"from {0} on", "a partir de los {0}"}},
-    {"sameStory", {"nothing changed", "no cambió nada"}},
+    {"sameStory", {"(the events are the same)", "(los sucesos son los mismos)"}},
     {"beforeIt", {"before", "antes"}},
     {"nowIt", {"now", "ahora"}},
     {"undo", {"Undo", "Deshacer"}},
@@ -152,8 +153,8 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
      {"{0} is not a scenario. This page opens JSON files. Drop settings and logs on the start page.",
       "{0} no es un escenario. Esta página abre archivos JSON. Suelte los ajustes y los registros en la página de inicio."}},
     {"ownRun",
-     {"You changed this run. The questions are about the original. Undo, in Build, restores it.",
-      "Ha cambiado la ejecución. Las preguntas son sobre la original. Para recuperarla, pulse «Deshacer» en «Construir»."}},
+     {"This run was changed. The questions are about the original. Undo, in Build, restores it.",
+      "Esta ejecución tiene cambios. Las preguntas son sobre la original. Para recuperarla, pulse «Deshacer» en «Construir»."}},
     {"wholeRun", {"Whole run", "Resultado"}},
     {"outcomeLater", {"Hidden while a question is open.", "Oculto mientras haya preguntas."}},
     {"showOutcome", {"Show the result", "Ver el resultado"}},
@@ -198,8 +199,10 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
      {"These runs measure nothing. Add clients or an expectation in Build.",
       "Estas ejecuciones no miden nada. Añada clientes o una expectativa en «Construir»."}},
     {"studyCaveat",
-     {"These are means for this scenario's faults. Another fault can have another winner. Click a column for its chart, or a value to watch it.",
-      "Son medias con los fallos de este escenario. Con otro fallo, el resultado puede cambiar. Pulse una columna para ver su gráfica, o un valor para ver su ejecución."}},
+     {"These are means for this scenario. Another fault can have another winner. Click a column for its chart, or a value to watch it.",
+      "Son medias de este escenario. Con otro fallo, el resultado puede cambiar. Pulse una columna para ver su gráfica, o un valor para ver su ejecución."}},
+    {"askOutdated", builder::kAskOutdated},
+    {"loading", {"Running the scenario…", "Ejecutando el escenario…"}},
     {"bothRuns", kShowBothRuns},
     {"keepBoth", deed_words::keep_both},
     {"handleKeys", builder::kHandleKeys},

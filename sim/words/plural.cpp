@@ -15,8 +15,8 @@ constexpr std::array<std::string_view, 7> kEnglishAdverbs = {"no",  "longer", "n
                                                              "now", "again",  "still"};
 constexpr std::array<Pair, 5> kSpanishVerbs = {
     {{"es", "son"}, {"está", "están"}, {"ha", "han"}, {"fue", "fueron"}, {"era", "eran"}}};
-constexpr std::array<std::string_view, 10> kSpanishAdverbs = {"no", "ya",  "se",  "le",    "lo",
-                                                              "la", "les", "los", "ahora", "nunca"};
+constexpr std::array<std::string_view, 11> kSpanishAdverbs = {"solo", "no",  "ya",  "se",    "le",   "lo",
+                                                              "la",   "les", "los", "ahora", "nunca"};
 
 bool ends_in(std::string_view word, std::string_view end) {
   return word.size() > end.size() && word.substr(word.size() - end.size()) == end;

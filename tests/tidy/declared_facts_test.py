@@ -27,6 +27,7 @@ OTHER_MEANINGS = {
     ("sim/check/histories/register.cpp", "register"),
     ("gui/model/badges/state_badge_reads.cpp", "register"),
     ("gui/model/scene/card.cpp", "service"),  # a noun for a node
+    ("gui/page/embedded_assets.cpp", "service"),  # an icon
     ("gui/page/live_cluster.cpp", "orders"),  # the runs that a search orders
     ("sim/batch/prepare.cpp", "probe.outage"),  # a measure that the results files of 0.2.0 lack
     ("gui/cluster/incident_lanes.cpp", "singleton"),  # the look of a band in a report

@@ -108,6 +108,11 @@ Ending summed_up(const Simulation& simulation, const Tier& tier) {
   const bool has_clients = std::ranges::any_of(blueprint.protocols, [](const auto& protocol) {
     return protocol->appearance.role == NodeRole::client;
   });
+  // A node that has restarted runs, although it is no member.
+  if (run.kind() == RunEnding::Kind::stopped) {
+    ending.brief = say(kEndAllStop);
+    ending.tone = Paint::text;
+  }
   if (!run.bad_states.empty()) ending.detail = bad_state_text(run);
   else if (shows_main_result(run)) ending.detail = main_result_text(run, blueprint);
   if (forms_cluster(tier)) {

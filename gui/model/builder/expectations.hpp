@@ -23,6 +23,10 @@ std::vector<OfferedExpectation> offered_expectations(const Json& tree, const Blu
 /// Adds the expectation, or removes it if the scenario has it.
 void toggle_expectation(Json& tree, const Blueprint& before, const OfferedExpectation& offered);
 
+inline constexpr Text kAskOutdated{
+    "The run has changed. Expectations that it does not meet: {0}. Questions and notes from before the change: {1}.\n\nRemove them, and the description, before saving?",
+    "La ejecución ha cambiado. Expectativas que no cumple: {0}. Preguntas y notas anteriores al cambio: {1}.\n\n¿Quitarlas, junto con la descripción, antes de guardar?"};
+
 /// The positions of the expectations that a finished run does not meet, ascending.
 std::vector<std::size_t> unmet_expectations(const Recording& run);
 /// Removes unmet_expectations(), and the bookmarks and the description, which were written for another run.

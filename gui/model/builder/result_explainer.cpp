@@ -18,6 +18,7 @@ constexpr Text kAddedExpectation{
     "To explain this result, netsplit tested “{}”. That is not one of your expectations.",
     "Para explicar este resultado, netsplit comprobó «{}». No es una de sus expectativas."};
 constexpr Text kResultWithout{"Tested without {0}: {1}.", "Comprobado sin {0}: {1}."};
+constexpr Text kAlsoWithout{"{0} and without {1}", "{0} y sin {1}"};
 constexpr Text kResultWith{"{0}: {1}.", "{0}: {1}."};
 
 /// The expectations of the file were written for another run, so they do not count.
@@ -57,7 +58,8 @@ UserText ResultExplainer::result_without(std::vector<FaultId> faults) const {
   UserText names;
   for (const FaultId fault : faults) {
     rule_out_step(other, fault);
-    names = joined(names, ", ", fault_in_sentence(fault, *blueprint_));
+    const UserText name = fault_in_sentence(fault, *blueprint_);
+    names = names.empty() ? name : say(kAlsoWithout, names, name);
   }
   const UserText result = faults.empty() ? UserText{} : plain_result(other, *blueprint_);
   return result.empty() ? result : say(kResultWithout, names, result);
@@ -80,8 +82,7 @@ Explanation ResultExplainer::explain() {
   lines.insert(lines.begin() + 1,
                {.text = say(kAddedExpectation, result_.condition), .is_minor = !answer.steps.empty()});
   if (const Remedy* const remedy = confirmed_remedy(answer))
-    std::ranges::find(lines, true, &ExplanationLine::is_remedy)->text =
-        result_with(*remedy, tree_, *blueprint_);
+    std::ranges::find(lines, true, &ExplanationLine::is_remedy)->text = result_with(*remedy);
   put_details_last(answer);
   return answer;
 }
@@ -91,9 +92,16 @@ const Remedy* confirmed_remedy(const Explanation& answer) {
   return best != nullptr && best->holds && !best->does_harm ? best : nullptr;
 }
 
-UserText result_with(const Remedy& remedy, const Json& tree, const Blueprint& before) {
-  const Draft changed(before.scenario.file, tree, {.sets = remedy.sets});
-  return say(kResultWith, remedy.change, plain_result(changed.settled_tree(), before));
+UserText ResultExplainer::result_with(const Remedy& remedy) const {
+  if (result_.expectation) return holds_with(remedy);
+  const Draft changed(blueprint_->scenario.file, tree_, {.sets = remedy.sets});
+  return say(kResultWith, remedy.change,
+             result_.cured.empty() ? plain_result(changed.settled_tree(), *blueprint_) : result_.cured);
+}
+
+UserText holds_with(const Remedy& remedy) {
+  constexpr Text kHolds{"the expectation holds", "la expectativa se cumple"};
+  return say(kResultWith, remedy.change, say(kHolds));
 }
 
 }  // namespace netsplit::gui::builder

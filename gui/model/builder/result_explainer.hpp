@@ -18,6 +18,8 @@ class ResultExplainer {
   bool work(const GoOn& go_on);
   /// The best answer so far. Its sentences speak of the result, and not of the added expectation.
   Explanation explain();
+  /// "With client.retries = 12: no request fails."
+  UserText result_with(const Remedy& remedy) const;
   const Explainer& explainer() const { return *explainer_; }
   ExpectationIndex subject() const { return index_; }
 
@@ -35,7 +37,7 @@ class ResultExplainer {
 
 /// The remedy that a front end offers. Null unless a second run has confirmed one that does no harm.
 const Remedy* confirmed_remedy(const Explanation& answer);
-/// Runs the scenario with the remedy: "With client.retries = 12: no request fails."
-UserText result_with(const Remedy& remedy, const Json& tree, const Blueprint& before);
+/// "With client.retries = 12: the expectation holds."
+UserText holds_with(const Remedy& remedy);
 
 }  // namespace netsplit::gui::builder

@@ -48,7 +48,11 @@ std::vector<SeedStudy::Figure> SeedStudy::figures_of(const Simulation& run) {
   const auto add = [&](const RunEnding::Amount& amount, Kind kind) {
     const batch::MeasureEntry& entry = ending.entry(amount);
     const UserText remark = entry.meaning.role == MetricRole::response_time ? say(kStudyOnlyOk) : UserText{};
-    figures.push_back({{entry.name, with_remark(heading_of(entry), remark), kind, entry.unit},
+    figures.push_back({{entry.name,
+                        with_remark(entry.meaning.kind == batch::MeasureKind::state_time ? plain_name(entry)
+                                                                                         : heading_of(entry),
+                                    remark),
+                        kind, entry.unit},
                        static_cast<double>(amount.value)});
   };
   for (const RunEnding::Amount& harm : ending.harms) add(harm, Kind::harm);
@@ -59,12 +63,21 @@ std::vector<SeedStudy::Figure> SeedStudy::figures_of(const Simulation& run) {
                        static_cast<double>(ending.requests.waiting)});
   if (ending.main && ending.main->value)
     add({ending.main->measure, ending.main->is_only_start ? 0 : *ending.main->value}, Kind::main);
+  if (ending.main) {
+    const auto sources = batch::measure_sources(run.blueprint(), {});
+    const batch::MeasureSource& main = sources[ending.main->measure];
+    for (std::uint32_t m = 0; m < sources.size() && main.entry.meaning.role == MetricRole::response_time; ++m)
+      if (sources[m].kind == main.kind && sources[m].of == main.of && sources[m].statistic == Statistic::mean)
+        if (const auto mean = batch::measure(sources[m], run)) add({m, *mean}, Kind::main);
+  }
   for (const auto& amount : {ending.outage, ending.killed_members})
     if (amount) add(*amount, Kind::other);
   for (const RunEnding::Amount& state : ending.bad_states)
     figures.push_back({{ending.entry(state).name, say(kStudyEndsIn, plain_name(ending.entry(state)))}, 1});
-  if (const std::size_t stated = run.blueprint().scenario.expectations.size(); stated > 0)
-    figures.push_back({{"unmet", say(kStudyUnmet)}, unmet_in(run, stated).empty() ? 0.0 : 1.0});
+  const auto& stated = run.blueprint().scenario.expectations;
+  if (const bool fails = !unmet_in(run, stated.size()).empty();
+      fails || !std::ranges::all_of(stated, &ExpectationSpec::is_invariant))
+    figures.push_back({{"unmet", say(kStudyUnmet)}, fails ? 1.0 : 0.0});
   return figures;
 }
 

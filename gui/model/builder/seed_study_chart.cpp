@@ -60,7 +60,7 @@ UserText finding_of(const StudyColumn& column, const SeedStudy& study) {
 
 pictures::Slides chart_of(const StudyColumn& column, const SeedStudy& study) {
   using namespace pictures;
-  constexpr double kNames = 330, kMeans = 340, kHighestRow = 170, kLetters = 30, kDot = 11;
+  constexpr double kNames = 330, kMeans = 340, kHighestRow = 300, kLetters = 30, kDot = 11;
   constexpr std::size_t kMostDots = 100;
   Shapes page = slide_head(joined(column.title, " · ", study.setting()), {});
   Box room{kSlideMargin, 110, kSlide.width - 2 * kSlideMargin, 700};

@@ -9,6 +9,9 @@
 
 #include "gui/model/builder/expectations.hpp"
 #include "gui/model/builder/faults.hpp"
+#include "gui/model/builder/recipes.hpp"
+#include "gui/model/builder/repair.hpp"
+#include "sim/report/warnings/model_check.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui::builder {
@@ -27,8 +30,8 @@ constexpr Text kPanelAddGroup{"Add a group that runs…", "Añadir un grupo con�
 constexpr Text kPanelDropGroup{"Remove this group", "Quitar este grupo"};
 constexpr Text kPanelLines{"Lines between groups", "Líneas entre grupos"};
 constexpr Text kPanelEmpty{
-    "Add a group, such as server, load-balancer, load (the users) or raft. Then choose the lines between the groups.",
-    "Añada un grupo, como server, load-balancer, load (los usuarios) o raft. Después elija las líneas entre los grupos."};
+    "These four parts connect themselves. For another system, add groups by their protocol.",
+    "Estas cuatro piezas se conectan solas. Para otro sistema, añada grupos según su protocolo."};
 constexpr Text kPanelNetwork{"Network", "Red"};
 constexpr Text kPanelRun{"Name and length", "Nombre y duración"};
 constexpr Text kPanelExpectations{"Expectations", "Expectativas"};
@@ -55,6 +58,11 @@ class SystemForm {
  private:
   void add_system() {
     const Scenario& scenario = blueprint_->scenario;
+    for (const WebPart& part : missing_web_parts(scenario))
+      add_edit({FormRow::Kind::button, fmt::format("add:{}", part.group), say(part.button)},
+               [before = blueprint_, part](Json& tree, const std::string&) {
+                 add_web_part(tree, before->scenario, part);
+               });
     if (is_empty_system(scenario)) {
       rows_.push_back({FormRow::Kind::note, "empty", say(kPanelEmpty)});
       return add_group_menu();
@@ -75,8 +83,7 @@ class SystemForm {
       rows_.push_back({FormRow::Kind::note, "network:own", say(kPanelOwnLinks)});
     add_main_choice();
     add_group_menu();
-    if (const auto lines = line_fields(tiers); !lines.empty() && add_section("lines", say(kPanelLines)))
-      add_fields("line.", lines);
+    add_lines(tiers);
     if (add_section("groups", say(kPanelGroups)))
       for (const Tier& tier : tiers) add_tier_rows(tier, tiers.size() > 1);
     if (add_section("network", say(kPanelNetwork))) add_fields("network.", network);
@@ -231,19 +238,34 @@ class SystemForm {
                [before, tier](Json& tree, const std::string&) { remove_tier(tree, *before, tier); });
   }
 
-  /// The parameters that name other nodes, each with the groups as its choices.
-  std::vector<Field> line_fields(const std::vector<Tier>& tiers) const {
-    std::vector<Field> fields;
-    for (const Parameter& parameter : parameters_in(tiers)) {
-      if (tiers.size() == 1 || parameter.info().type != FieldType::nodes) continue;
-      Field& field = fields.emplace_back(parameter_fields(tree_, blueprint_, parameter).front());
+  /// The parameters that name other nodes.
+  void add_lines(const std::vector<Tier>& tiers) {
+    std::vector<Parameter> lines = parameters_in(tiers);
+    std::erase_if(lines, [](const Parameter& one) { return one.info().type != FieldType::nodes; });
+    if (tiers.size() == 1 || lines.empty() || !add_section("lines", say(kPanelLines))) return;
+    for (const Parameter& parameter : lines) {
+      Field field = parameter_fields(tree_, blueprint_, parameter).front();
       field.label = both(parameter.layer.tier.name + ": " + field.name);
       field.name = parameter.layer.tier.name + "." + parameter.setting();
-      field.choices = {""};
-      for (const Tier& tier : tiers) field.choices.push_back(fmt::to_string(fmt::join(tier.groups, ", ")));
+      field.choices = fitting_ends(field, tiers);
       if (std::ranges::count(field.choices, field.value) == 0) field.choices.push_back(field.value);
+      add_fields("line.", {field});
     }
-    return fields;
+  }
+
+  /// Of the default and the groups, those with the fewest mistakes in the model.
+  std::vector<std::string> fitting_ends(const Field& line, const std::vector<Tier>& tiers) const {
+    std::vector<std::string> ends{""};
+    for (const Tier& tier : tiers) ends.push_back(fmt::to_string(fmt::join(tier.groups, ", ")));
+    std::map<std::size_t, std::vector<std::string>> by_mistakes;
+    for (const std::string& end : ends) {
+      Json tried = tree_;
+      line.write(tried, end);
+      Problems problems;
+      if (const auto edited = read_edited(tried, *blueprint_, problems))
+        by_mistakes[check_model(*edited).sorted().size()].push_back(end);
+    }
+    return by_mistakes.empty() ? ends : by_mistakes.begin()->second;
   }
 
   void add_group_menu() {

@@ -270,8 +270,12 @@ bool is_empty_system(const Scenario& scenario) {
   return scenario.node_count() == 1 && scenario.groups.front().stack.empty();
 }
 
+void leave_empty_system(Json& tree, const Scenario& before) {
+  if (is_empty_system(before)) tree.add("nodes", Json::object()).add("timeline", Json::array());
+}
+
 void add_tier(Json& tree, const Blueprint& before, const std::string& protocol) {
-  if (is_empty_system(before.scenario)) tree.add("nodes", Json::object()).add("timeline", Json::array());
+  leave_empty_system(tree, before.scenario);
   std::string name = protocol;
   for (int number = 2; tree["nodes"].find(name) != nullptr; ++number)
     name = fmt::format("{}-{}", protocol, number);

@@ -36,8 +36,10 @@ std::size_t typed_count(const std::string& text, std::size_t most);
 /// Deals the nodes to at most that many zones. Faults and derived parameters, such as a quorum, follow.
 void resize_tier(Json& tree, const Blueprint& before, const Tier& tier, TierSize size);
 void remove_tier(Json& tree, const Blueprint& before, const Tier& tier);
-/// Whether the only node runs nothing. add_tier() then replaces that node.
+/// Whether the only node runs nothing.
 bool is_empty_system(const Scenario& scenario);
+/// Removes that node, if there is one. The caller must add a group.
+void leave_empty_system(Json& tree, const Scenario& before);
 /// Adds a group that runs the protocol and the protocols that it needs: three peers, or one other node.
 void add_tier(Json& tree, const Blueprint& before, const std::string& protocol);
 

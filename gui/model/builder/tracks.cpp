@@ -13,11 +13,11 @@
 namespace netsplit::gui::builder {
 namespace {
 
-constexpr Text kTrackFault{"your fault", "su fallo"};
+constexpr Text kTrackFault{"faults", "fallos"};
 constexpr Text kTrackOff{"switched off: {}", "desactivado: {}"};
 constexpr Text kTrackRunning{"{} running", "{} en marcha"};
 constexpr Text kTrackHosts{"{0} {0:host|hosts} up", "{0} {0:máquina activa|máquinas activas}"};
-constexpr Text kTrackDown{"shut down", "{0:apagado|apagados}"};
+constexpr Text kTrackDown{"down", "{0:parado|parados}"};
 constexpr Text kTrackRequests{"requests not ok", "sin éxito"};
 constexpr Text kTrackNoFailure{"none", "ninguna petición"};
 constexpr std::size_t kMostStepTracks = 3;

@@ -10,6 +10,7 @@
 #include "gui/model/map/node_beliefs.hpp"
 #include "gui/model/recording/sides_text.hpp"
 #include "gui/model/recording/step_kind.hpp"
+#include "gui/model/scene/cast.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shown_name.hpp"
@@ -101,6 +102,16 @@ Line line_of(const Happening& happening, const Recording& recording, const Story
                         with_sides_in_words(happening.says, happening.fault, blueprint,
                                             story.occurrence_of(happening.fault, happening.time)));
   return line;
+}
+
+/// The nodes that crash or pause, and whose group never sends or receives.
+NodeSet idle_victims(const Recording& recording) {
+  const NodeSet idle = idle_nodes(recording);
+  NodeSet victims;
+  for (const Band& band : recording.bands)
+    if ((band.kind == Band::Kind::crashed || band.kind == Band::Kind::paused) && contains(idle, band.node))
+      victims = set_union(victims, NodeSet{band.node});
+  return victims;
 }
 
 std::vector<Lesson::Condition> conditions_of(const Simulation& run, const Story& story) {
@@ -235,6 +246,14 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
     lesson.warnings.push_back(joined(mistake.message, "; ", mistake.hint));
   for (const UserText& warning : run_warnings(run))
     lesson.warnings.push_back({plain_names(warning.en), plain_names(warning.es)});
+  if (const NodeSet nodes = idle_victims(recording); !nodes.empty() &&
+                                                     recording.blueprint->scenario.node_count() > 1 &&
+                                                     recording.blueprint->scenario.bookmarks.empty()) {
+    constexpr Text kIdle{
+        "no message goes to or from {}, so a fault there affects no other node",
+        "ningún mensaje sale de {} ni llega allí, así que su fallo no afecta a ningún otro nodo"};
+    lesson.warnings.push_back(say(kIdle, short_nodes(nodes, *recording.blueprint)));
+  }
   lesson.result = result_of(run, recording.blueprint->scenario.expectations.size());
   lesson.fingerprint = run.fingerprint();
   lesson.answers = known_answers(run, *recording.blueprint);
@@ -242,6 +261,16 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
                                          {.expectations = recording.blueprint->scenario.expectations.size(),
                                           .samples = recording.blueprint->expectations->sample_of.size()});
   return lesson;
+}
+
+UserText step_words(const AnswerStep& step, const Lesson* lesson) {
+  if (lesson != nullptr)
+    for (const Lesson::Line& line : lesson->lines)
+      if (line.kind == Lesson::Line::Kind::fault_begins && line.fault == step.fault &&
+          line.time == step.time && step.fault.index() < lesson->blueprint->steps.size() &&
+          !lesson->blueprint->steps[step.fault.index()].sides.empty())
+        return line.says;
+  return step.says;
 }
 
 UserText warning_line(const Lesson* lesson) {

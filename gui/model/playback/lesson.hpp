@@ -57,7 +57,7 @@ struct Lesson {
   std::uint64_t fingerprint = 0;
   /// The data of the chart. Null if the run has none.
   std::shared_ptr<const netsplit::numbers::Numbers> numbers;
-  /// The warnings that `run` prints about the model and about the run.
+  /// The warnings that `run` prints about the model and about the run, and one about faults of idle nodes.
   std::vector<UserText> warnings;
   RunResult result;
 
@@ -89,6 +89,10 @@ bool play_despite_failure(Explainer& explainer, const KeepGoing& keep_going = {}
 
 /// Requires the lesson_explainer() of the recording's blueprint, and that its run is over.
 Lesson make_lesson(const Recording& recording, const Explainer& explainer);
+
+/// A step that begins a fault takes the words of the lesson's line, which has no sets in braces. `lesson` may
+/// be null.
+UserText step_words(const AnswerStep& step, const Lesson* lesson);
 
 /// The first warning, with the number of the others. Empty without a warning or a lesson.
 UserText warning_line(const Lesson* lesson);

@@ -1,6 +1,7 @@
 #include "gui/model/playback/run_result.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/display.hpp"
 #include "sim/base/invariant.hpp"
@@ -14,6 +15,8 @@ namespace {
 constexpr Text kResultUnmet{"{0} of {1} {1:expectation|expectations} {0:is|are} not met",
                             "no se {0:cumple|cumplen} {0} de {1} {1:expectativa|expectativas}"};
 constexpr Text kResultNoneFails{"no request fails", "no falla ninguna petición"};
+constexpr Text kResultGone{"this does not happen", "esto no ocurre"};
+constexpr Text kResultFrom{"measured from {} on", "medido a partir de {}"};
 constexpr Text kResultNothing{"no harm was measured", "no se midió ningún daño"};
 constexpr Text kResultUnfinished{"the run stops early, and has no result",
                                  "la ejecución se detiene antes de tiempo y no tiene resultado"};
@@ -42,8 +45,12 @@ RunResult harm_result(const RunEnding& run, const Blueprint& blueprint) {
   UserText others;
   for (const RunEnding::Amount& harm : run.harms)
     if (harm != worst) others = joined(others, "; ", amount_text(run, harm, blueprint));
-  return {amount_text(run, worst, blueprint), joined(others, "; ", ending_text(run, blueprint)), true,
-          none_of_measure(run.entry(worst))};
+  return {amount_text(run, worst, blueprint),
+          joined(others, "; ", ending_text(run, blueprint)),
+          true,
+          none_of_measure(run.entry(worst)),
+          {},
+          say(kResultGone)};
 }
 
 /// Each branch takes its fact out of `run`, so that the rest does not repeat it.
@@ -58,12 +65,15 @@ RunResult measured_result(RunEnding run, const Blueprint& blueprint) {
       std::ranges::any_of(blueprint.protocols, [](const auto& one) { return !one->formed.field.empty(); });
   RunResult result;
   if (run.requests.not_ok > 0 && !is_about_cluster) {
-    result = {requests_text(run.requests), {}, true, no_failed_request(run)};
+    result = {requests_text(run.requests), {}, true, no_failed_request(run), {}, say(kResultNoneFails)};
     run.requests.not_ok = 0;
     // A response time leaves out the failed requests.
     if (!is_main_bad) run.main.reset();
   } else if (const batch::MeasureEntry* const state = leading_state(run)) {
-    result = {bad_state_text(run), {}, true, none_of_measure(*state)};
+    result = {bad_state_text(run), {}, true, none_of_measure(*state), {}, say(kResultGone)};
+    // A cluster that has shut itself down is explained by that decision, and not by what keeps it down.
+    if (run.ends_in(MetricRole::stopped) && run.killed_members)
+      result = {result.lead, {}, true, none_of_measure(run.entry(*run.killed_members))};
     run.bad_states.clear();
   } else if (has_main) {
     result = {main_result_text(run, blueprint),
@@ -72,8 +82,15 @@ RunResult measured_result(RunEnding run, const Blueprint& blueprint) {
               half_of_measure((*run.measures)[run.main->measure], *run.main->value)};
     run.main.reset();
   } else if (run.killed_members) {
-    result = {amount_text(run, *run.killed_members, blueprint), {}, true, "all of all: up"};
+    result = {amount_text(run, *run.killed_members, blueprint), {}, true,
+              none_of_measure(run.entry(*run.killed_members)),  {}, say(kResultGone)};
     run.killed_members.reset();
+  } else if (const auto trouble = std::exchange(run.longest_trouble, {});
+             trouble && run.main && run.main->is_only_start) {
+    result = {amount_text(run, *trouble, blueprint),
+              {},
+              true,
+              half_of_measure(run.entry(*trouble), trouble->value)};
   }
   (result.lead.empty() ? result.lead : result.rest) = ending_text(run, blueprint);
   return result;
@@ -106,6 +123,8 @@ RunResult result_of(const Simulation& run, std::size_t stated) {
     else result = {count, result.whole(), true, {}, unmet.front()};
   }
   if (result.lead.empty()) result.lead = say(kResultNothing);
+  if (const Duration from = run.blueprint().scenario.measure_from; from > Duration{0})
+    result.rest = joined(result.rest, "; ", say(kResultFrom, both(from)));
   INVARIANT(result.condition.empty() || !result.expectation, "a result has one subject");
   return result;
 }

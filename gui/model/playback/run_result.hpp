@@ -19,6 +19,8 @@ struct RunResult {
   std::string condition{};
   /// Instead of a condition: the unmet expectation that `lead` names.
   std::optional<std::size_t> expectation{};
+  /// The words for a run in which the subject holds. Empty if that run only has a smaller number.
+  UserText cured{};
 
   bool has_reason() const { return !condition.empty() || expectation.has_value(); }
   UserText whole() const;

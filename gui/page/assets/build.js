@@ -21,6 +21,7 @@ const building = {
  */
 function tell(notice, keepBoth) {
   building.notice = notice;
+  if (document.activeElement === element("keep-both")) element("picks").firstChild.focus();
   Object.assign(element("keep-both"), { hidden: !keepBoth, onclick: keepBoth });
   showNotice();
 }
@@ -44,7 +45,7 @@ async function build(edit, from) {
     from ??= before;
     answer = await ask({ ask: "build", ...from, ...edit });
     complain(answer.problems || answer.trouble);
-    return answer.text ? { ...untouched, file: edit.recipe ? edit.recipe + ".json" : before.file, text: answer.text } : null;
+    return answer.text ? { ...untouched, file: edit.recipe ? JSON.parse(answer.text).name + ".json" : before.file, text: answer.text } : null;
   });
   if (!isBuilt) return false;
   tell(answer.notice, answer.replaces ? () => build({ ...edit, keeps: true }, from) : undefined);
@@ -55,8 +56,10 @@ async function build(edit, from) {
 
 async function showBuilder() {
   if (!isBuilding() || !(await prepare())) return;
+  const focused = /** @type {HTMLButtonElement} */ (document.activeElement);
   element("undo").disabled = !live.past.length;
   element("redo").disabled = !live.future.length;
+  if (focused.disabled) element("build").focus();
   element("recipes").hidden = gesture.chosen.size > 0;
   renew(element("recipes"), live.setup.build.recipes.map(([recipe, title, icon, isUsed]) =>
     Object.assign(buttonFor(icon, pick(title), () => build({ recipe }), isUsed > 0), { name: recipe })));

@@ -9,8 +9,7 @@ const formState = () => ({ open: [...openSections], chosen: [...gesture.chosen],
 /** @type {(row: FormRow, value: string) => void} */
 function writeRow({ id }, value) {
   // A new group needs its lines next.
-  if (id === "add-group") openSections.add("section:lines");
-  build({ ...formState(), row: id, value });
+  build({ ...formState(), row: id, value }).then((isBuilt) => isBuilt && id === "add-group" && openSection("section:lines"));
 }
 
 /** @param {FormRow} row */

@@ -232,7 +232,11 @@ function beginLive() {
 
 /** A file that `netsplit run` takes. */
 async function saveScenario() {
-  const file = await ask({ ask: "save", ...live.now });
+  await live.changing;
+  const unmet = run.expected.filter(([, , , , , asStated]) => !asStated).length;
+  // Questions were written for one run. Without them, the expectations are the user's own.
+  const dropsOutdated = isOwnRun() && run.stops.length > 0 && confirm(text("askOutdated", unmet, run.stops.length));
+  const file = await ask({ ask: "save", ...live.now, dropsOutdated });
   complain(file.problems || file.trouble);
   if (file.text) offerFile(file.name, file.text, "application/json");
 }

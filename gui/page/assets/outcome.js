@@ -26,6 +26,9 @@ function resultWords({ lead, rest, isBad }) {
 function showOutcome() {
   const hides = isQuestionOpen();
   element("whole-run").hidden = !run.result;
+  // A lesson may contain a mistake on purpose.
+  element("warning").textContent = run.result && !stops.length ? pick(run.result.warning) : "";
+  element("warning").hidden = !element("warning").textContent;
   element("show-outcome").hidden = !hides;
   element("why").hidden = hides || !isLive() || !run.result?.hasReason;
   element("outcome").replaceChildren(...(hides || !run.result ? [made("span", "dim", text("outcomeLater"))] : resultWords(run.result)));

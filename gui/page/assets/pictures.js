@@ -9,14 +9,17 @@ let picturesAsked = 0;
  * @param {string} format "svg" or "png"
  */
 async function savePicture(drawing, kind, format) {
-  // Browsers refuse a larger canvas.
-  const LONGEST_SIDE = 16000, name = `${run.scenario.split("/").pop()}-${kind}.${format}`;
-  if (format === "svg") return offerFile(name, pick(drawing.svg), "image/svg+xml");
+  const DOTS = 2, SLIDE_SHAPE = 16 / 9, name = run.scenario.split("/").pop() + "-" + kind;
+  if (format === "svg") return offerFile(name + ".svg", pick(drawing.svg), "image/svg+xml");
   const image = Object.assign(new Image(), { src: svgAddress(pick(drawing.svg)) });
   await image.decode();
-  const scale = Math.min(2, LONGEST_SIDE / image.height), canvas = Object.assign(made("canvas"), { width: image.width * scale, height: image.height * scale });
-  canvas.getContext("2d").drawImage(image, 0, 0, canvas.width, canvas.height);
-  canvas.toBlob((/** @type {Blob} */ png) => offerFile(name, png, "image/png"));
+  // Each page of a diagram becomes a file.
+  const pages = kind === "diagram" ? Math.round((image.height / image.width) * SLIDE_SHAPE) : 1;
+  for (let page = 0; page < pages; ++page) {
+    const canvas = Object.assign(made("canvas"), { width: image.width * DOTS, height: (image.height * DOTS) / pages });
+    canvas.getContext("2d").drawImage(image, 0, -page * canvas.height, canvas.width, pages * canvas.height);
+    canvas.toBlob((/** @type {Blob} */ png) => offerFile(name + (pages > 1 ? "-" + (page + 1) : "") + ".png", png, "image/png"));
+  }
 }
 
 /** A recorded page has no simulator that could draw a slide, so it offers the pixels of its scene. */
@@ -47,6 +50,8 @@ async function openPicture(kind) {
     button.setAttribute("aria-pressed", String(button.dataset.picture === kind));
   }
   element("diagram-excerpt").hidden = kind !== "diagram" || !isLive();
+  element("diagram-period").placeholder = [0, 2].map((later) => Math.floor(state.t / 1e6) + later + "s").join("..");
+  element("diagram-nodes").placeholder = nodes.slice(0, 2).map(({ id }) => id).join(", ");
   element("save-png").hidden = kind === "animation";
   const show = (/** @type {any} */ drawing) => {
     element("diagram-trouble").textContent = drawing.svg ? "" : pick(drawing.problems || drawing.trouble || run.texts.running);

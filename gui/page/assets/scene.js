@@ -38,7 +38,7 @@ class SceneView {
 
   layOut() {
     ({ width: this.width, height: this.height } = this.canvas.parentElement.getBoundingClientRect());
-    const isNarrow = this.width < 1.3 * this.height;
+    const PHONE = 480, isNarrow = this.width < (this.width < PHONE ? 1.7 : 1.3) * this.height;
     this.film = this.data?.films.find((/** @type {any} */ film) => film.narrow > 0 === isNarrow);
     this.frame = -1;
     if (this.film) this.showFrame(state.t);

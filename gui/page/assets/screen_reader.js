@@ -6,6 +6,7 @@ function sayWhere(t) {
   clearTimeout(silence);
   if (state.playing) return;
   silence = setTimeout(() => {
+    if (document.body.classList.contains("opening")) return;
     const now = happened[lineAt(t)], stop = stopTimes.includes(t) ? stopHere() : undefined;
     const parts = [timeText(t)];
     if (stepHere()) parts.push(spoken(pick(stepHere().says)));

@@ -42,17 +42,19 @@ function typedField(value, typed) {
 }
 
 /**
- * @param {string} name
+ * @param {{name: string, setting: string}} param a link may have set its `setting` directly, which would hide the param
  * @param {string} value
  */
-function set(name, value) {
-  change(({ sets }) => ({ sets: [...sets.filter((setting) => !setting.startsWith(name + "=")), name + "=" + value] }));
+function set({ name, setting }, value) {
+  change(({ sets }) => ({ sets: [...sets.filter((one) => ![name, setting].includes(one.split("=")[0])), name + "=" + value] }));
 }
 
 function settingOf(param) {
   const field = param.choices.length
-    ? chooser(param.choices.map(([value, help]) => [value, value + (pick(help) && value !== param.value ? " · " + pick(help).replaceAll("`", "") : "")]), param.value, (value) => set(param.name, value))
-    : typedField(param.value, (value) => set(param.name, value));
+    ? chooser(param.choices.map(([value, help]) => [value, value + (pick(help) && value !== param.value ? " · " + pick(help).replaceAll("`", "") : "")]), param.value, (value) => set(param, value))
+    : typedField(param.value, (value) => set(param, value));
+  // A choice with parameters of its own is not on the list.
+  if (field.value !== param.value) field.append(new Option(param.value, param.value, true, true));
   return labelled(pick(param.label), field, pick(param.help));
 }
 
@@ -60,7 +62,7 @@ function settingOf(param) {
 function showSetup() {
   const { setup } = live, fields = setup ? setup.params.map(settingOf) : [];
   if (setup?.variants.length) {
-    const variants = setup.variants.map(([name, title, about]) => [name, pick(title) + (pick(about) ? " · " + pick(about) : "")]);
+    const variants = setup.variants.map(([name, title, about]) => [name, pick(title) + (pick(about) && !hidesAhead ? " · " + pick(about) : "")]);
     fields.unshift(labelled(text("variant"), chooser([["", text("base")], ...variants], live.now.variant,
       (variant) => change(() => ({ variant })))));
   }

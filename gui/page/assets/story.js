@@ -82,6 +82,7 @@ function markLine(line) {
   }
   marked = line;
   if (line >= 0) keepInSight(story.children[line]);
+  else story.scrollTop = 0;
 }
 
 /// The last thing that has happened is marked and in sight. What lies ahead is dim, or is not there where the

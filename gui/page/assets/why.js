@@ -26,7 +26,8 @@ function goToStep(step) {
   why.step = step;
   markStep();
   halt(why.steps[step].at);
-  all("#why-steps li")[step].scrollIntoView({ block: "nearest" });
+  if (step > 0) all("#why-steps li")[step].scrollIntoView({ block: "nearest" });
+  else element("why-answer").scrollTop = 0;
 }
 
 function markStep() {
@@ -84,10 +85,11 @@ function showWhy() {
   const { lines = [], remedy, tried } = why.answer ?? { tried: 0 };
   // The title has the heading of the result.
   const shown = lines.filter((/** @type {any} */ _, /** @type {number} */ i) => !remedy?.lines.includes(i) && !(i === 0 && why.subject.result && !run.result.isExpectation));
-  element("why-subject").replaceChildren(text("why") + " ", sentence("", pick(why.title)));
+  element("why-subject").replaceChildren(text("why") + " ", sentence("", capitalised(pick(why.title))));
   const wasOpen = all("#why-answer details[open]").length > 0;
-  renew(element("why-answer"), [...explanationBlocks(shown),
-    tried === undefined ? buttonFor("", text("diagram"), () => openPicture("diagram")) : made("p", "tried", text("tried", tried))]);
+  const onward = resultPart("p", "row", [buttonFor("", text("diagram"), () => openPicture("diagram")),
+    why.subject.result && pick(run.chosen) && buttonFor("", text("endings"), () => showTab("build"))]);
+  renew(element("why-answer"), [...explanationBlocks(shown), tried === undefined ? onward : made("p", "tried", text("tried", tried))]);
   for (const details of all("#why-answer details")) details.toggleAttribute("open", wasOpen);
   markStep();
   element("remedy").hidden = !remedy;
@@ -96,8 +98,8 @@ function showWhy() {
   element("remedy-price").replaceChildren(sentence("", pick(remedy.price)));
   element("side-by-side").textContent = text(why.rival ? "oneRun" : "bothRuns");
   if (!why.rival) return;
-  element("own-title").replaceChildren(made("small", "", text("thisRun")), ...resultWords(run.result));
-  element("rival-title").replaceChildren(made("small", "", spoken(pick(remedy.change))), ...resultWords(why.rival));
+  element("own-title").replaceChildren(made("b", "", text("thisRun")), resultPart("small", "", resultWords(run.result)));
+  element("rival-title").replaceChildren(made("b", "", spoken(pick(remedy.says))), resultPart("small", "", resultWords(why.rival)));
 }
 
 /**
@@ -112,6 +114,7 @@ async function askWhy(subject, title) {
   Object.assign(why, { subject, title });
   showWhy();
   element("reasons").focus();
+  element("reasons").parentElement.scrollTop = 0;
   if (!(await inTurn(prepare))) return closeWhy();
   for (let tries = false; why.subject === subject; tries = true) {
     const answer = await ask({ ask: "why", ...subject, tries });

@@ -16,7 +16,7 @@ constexpr std::pair<std::string_view, Text> kAppTexts[] = {
       "netsplit simula caídas, pausas y cortes en esta página. No necesita ninguna cuenta ni acceso a sus servidores."}},
     {"drop",
      {"Drop your settings, logs, scenario or sheet here",
-      "Suelte aquí ajustes, registros, un escenario o su tarea"}},
+      "Suelte aquí ajustes, registros, un escenario o su hoja"}},
     {"find", {"Search the scenarios", "Buscar en los escenarios"}},
     {"survives", {"survives", "resiste"}},
     {"downed", {"downed", "de baja"}},

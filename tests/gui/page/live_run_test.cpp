@@ -64,6 +64,14 @@ Json edit(LiveRun& run, Json& question, const Json& parts) {
   return answer;
 }
 
+Json first_reason_of_result(LiveRun& run) {
+  for (;;) {
+    Json why = answer_of(run, {{"ask", "why"}, {"result", true}});
+    if (why.at("/steps/0") != nullptr) return why;
+    REQUIRE(why.find("tried") != nullptr);
+  }
+}
+
 }  // namespace live_run_test
 
 using namespace live_run_test;
@@ -212,11 +220,7 @@ TEST_CASE("the result of a run with invariants counts and explains only what the
   const Json answer = answer_of(run, asked("run", "../tests/data/scenes/patroni.json"));
   CHECK(answer.at("/run/result/lead/0")->text() == "47 confirmed writes missing at the end");
   CHECK(answer.at("/run/result/rest/0")->text().ends_with("1 of 1 expectation is not met"));
-  Json why;
-  while (why.at("/steps/0") == nullptr) {
-    why = answer_of(run, {{"ask", "why"}, {"result", true}});
-    REQUIRE((why.find("tried") != nullptr || why.at("/steps/0") != nullptr));
-  }
+  const Json why = first_reason_of_result(run);
   CHECK(why.at("/steps/0/at")->integer() == 20'000'000);
 }
 
@@ -237,4 +241,38 @@ TEST_CASE("a study's share of failed requests follows the length of the outage")
   CHECK(std::abs(std::stod(answer.at("/columns/0/cells/1/0")->text()) - 40) < 0.5);
   for (const char* wrong : {"10", "", "1s..13s step 1s"})
     CHECK(answer_of(run, Json(question).add("values", wrong)).find("problems") != nullptr);
+}
+
+TEST_CASE("the parts of a web application connect themselves in any order") {
+  LiveRun run;
+  std::vector<std::string> buttons{"add:balancer", "add:db", "add:users", "add:web"};
+  for (bool has_next = true; has_next; has_next = std::next_permutation(buttons.begin(), buttons.end())) {
+    Json question{{"file", "mine.json"}};
+    edit(run, question, {{"recipe", "empty"}});
+    for (const std::string& button : buttons) edit(run, question, {{"row", button}});
+    const Json tree = json_or_text(question["text"].text());
+    CHECK(tree.at("/nodes/users/stack/0/load/targets")->text() == "balancer");
+    CHECK(tree.at("/nodes/balancer/stack/0/load-balancer/targets")->text() == "web");
+    CHECK(tree.at("/nodes/web/stack/0/server/depends-on")->text() == "db");
+  }
+}
+
+TEST_CASE("a cluster that has downed itself is explained by that decision") {
+  LiveRun run;
+  Json question{{"ask", "run"}, {"file", "mine.json"}};
+  edit(run, question, {{"recipe", "akka"}});
+  edit(run, question,
+       {{"verb", "crash"}, {"chosen", Json::array({Json(4)})}, {"at", 30'000'000}, {"keeps", true}});
+  CHECK(answer_of(run, question).at("/run/result/lead/0")->text() == "at the end: nobody serves");
+  const Json why = first_reason_of_result(run);
+  CHECK(why.at("/lines/1/2/0")->text().find("minority: 2 of 5") != std::string::npos);
+}
+
+TEST_CASE("a page warns of a fault on a node that nobody talks to") {
+  LiveRun run;
+  const Json answer =
+      answer_of(run, {{"ask", "run"}, {"text", R"({"length": "9s", "timeline": [{"at": "3s", "pause": "n1"}],
+    "nodes": {"n": {"count": 3, "stack": ["beam"]}}})"}});
+  CHECK(answer.at("/run/result/warning/0")->text().find("no message goes to or from n1") !=
+        std::string::npos);
 }

@@ -74,7 +74,7 @@ std::string run_of(const std::string& scenario) {
 /// What the page offers to save.
 std::string saved_text(const std::string& button = "#save") {
   browser().script(
-      "window.saved = ''; const make = URL.createObjectURL;"
+      "window.confirm = () => false; window.saved = ''; const make = URL.createObjectURL;"
       "URL.createObjectURL = (blob) => { if (blob.type !== 'text/javascript') blob.text().then((t) => window.saved = t.slice(0, blob.type === 'image/png' ? 4 : undefined));"
       " return make.call(URL, blob); }; return ''");
   browser().click(button);
@@ -298,7 +298,7 @@ TEST_CASE("Why? plays its steps, and shows the remedy's run beside this one", "[
   browser().click("#side-by-side");
   REQUIRE(comes_to_show("#rival-title", "o request fails"));
   settle();
-  CHECK(shown_text("#own-title b") == "7 of 60 requests fail.");
+  CHECK(shown_text("#own-title .bad") == "7 of 60 requests fail.");
   CHECK(browser().script("return String(opacity['rival-map s1'])") == "1");
   browser().click("#close-why");
   CHECK_FALSE(is_shown("#rival-map"));
