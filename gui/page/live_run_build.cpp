@@ -204,7 +204,10 @@ std::string opened_answer(const std::string& name) {
     if (recipe.name == name) return text_and_start(Draft(name + ".json", builder::tree_of(recipe), {}));
   auto tree = advice::named_scenario(name, true);
   if (!tree) throw BadInput(printable(name), say(kNoSuchScenario));
-  return text_and_start(Draft("cluster.json", std::move(*tree), {}));
+  constexpr Text kGenerated{
+      "This scenario was generated for one fault. It simplifies other settings, such as the seed nodes. Check them before you change the fault or restart a node.",
+      "Este escenario se generó para un solo fallo. Simplifica otros ajustes, como los nodos semilla. Revíselos antes de cambiar el fallo o de reiniciar un nodo."};
+  return text_and_start(Draft("cluster.json", std::move(*tree), {}), {say(kGenerated)});
 }
 
 std::string form_answer(const Json& question) {

@@ -217,7 +217,10 @@ bool RemedySearch::describe_change(const Ladder& ladder) {
     UserText values;
     for (const ParameterChange& one : attempt_.changes)
       values = joined(values, ", ", both(one.setting + " = " + one.value));
-    attempt_.remedy.change = say(kWithSetting, values);
+    const bool is_everywhere =
+        sets_of(*change, blueprint) == std::vector{change->setting + "=" + change->value};
+    attempt_.remedy.change =
+        say(kWithSetting, with_remark(values, is_everywhere ? UserText{} : both(attempt_.remedy.on)));
     return true;
   }
   const Lever& lever = *ladder.lever;

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <utility>
 
 #include "gui/model/builder/faults.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/words/words.hpp"
@@ -18,12 +20,15 @@ constexpr Text kComparedNetwork{"Network", "Red"}, kComparedSizes{"Number of nod
     kComparedParams{"Parameters of the scenario", "Parámetros del escenario"},
     kComparedSize{"Nodes of {}", "Nodos de {}"};
 
+constexpr Text kComparedEverywhere{"all groups", "todos los grupos"};
+
 std::vector<std::string> values_around(const Field& field) {
   std::vector<std::string> values = field.choices;
   const std::string& present = field.value.empty() ? field.usual : field.value;
   std::erase(values, "");
   if (!values.empty() || present.empty()) return values;
-  const auto read = parse_quantity(present);
+  auto read = parse_quantity(present);
+  if (const auto count = parse_number<std::int64_t>(present)) read = Quantity{Unit::none, *count};
   const auto* const quantity = std::get_if<Quantity>(&read);
   if (quantity == nullptr || quantity->value <= 0 ||
       quantity->value > std::numeric_limits<std::int64_t>::max() / 8)
@@ -34,37 +39,55 @@ std::vector<std::string> values_around(const Field& field) {
   return values;
 }
 
-class SettingList {
- public:
-  /// A second field of the same name joins the first.
-  ComparedSetting& add(const UserText& group, const std::string& prefix, Field field) {
-    field.name = prefix + field.name;
-    const auto known =
-        std::ranges::find_if(all_, [&](const ComparedSetting& one) { return one.field.name == field.name; });
-    if (known == all_.end()) return all_.emplace_back(ComparedSetting{group, field, values_around(field)});
-    known->field.write = [first = known->field.write, second = field.write](Json& tree,
-                                                                            const std::string& value) {
-      first(tree, value);
-      second(tree, value);
-    };
-    return *known;
-  }
-  std::vector<ComparedSetting> take() { return std::move(all_); }
+ComparedSetting compared(const UserText& group, const std::string& prefix, Field field) {
+  field.name = prefix + field.name;
+  return {group, field, values_around(field)};
+}
 
- private:
-  std::vector<ComparedSetting> all_;
-};
+/// Requires fields with one present value.
+Field for_all_groups(const std::vector<std::pair<std::string, Field>>& by_group) {
+  Field field = by_group.front().second;
+  if (by_group.size() > 1) field.label = with_remark(field.label, say(kComparedEverywhere));
+  field.write = [by_group](Json& tree, const std::string& value) {
+    for (const auto& [group, own] : by_group) own.write(tree, value);
+  };
+  return field;
+}
+
+bool changes_a_param(const Field& field, const Json& tree) {
+  const Json* const params = tree.find("params");
+  if (params == nullptr) return false;
+  const auto other =
+      std::ranges::find_if(field.choices, [&](const std::string& one) { return one != field.value; });
+  Json tried = tree;
+  field.write(tried, other == field.choices.end() ? field.choices.empty() ? "other" : field.value : *other);
+  return tried["params"] != *params;
+}
 
 void add_protocol_settings(const Json& tree, const std::shared_ptr<const Blueprint>& blueprint,
-                           SettingList& list) {
-  const auto main = main_choice(tree, blueprint->scenario);
+                           std::vector<ComparedSetting>& list) {
+  std::map<std::pair<std::string, std::string>, std::vector<std::pair<std::string, Field>>> by_layer_and_name;
   for (const Parameter& parameter : parameters_in(tiers_of(tree, blueprint->scenario)))
     for (Field& field : parameter_fields(tree, blueprint, parameter)) {
       const std::string& layer = parameter.layer.entry().name;
-      field.label = both(layer + "." + field.name);
-      ComparedSetting& added = list.add(both(layer), layer + ".", std::move(field));
-      added.is_main = main && added.field.name == main->setting();
+      field.name = layer + "." + field.name;
+      field.label = both(field.name);
+      by_layer_and_name[{layer, field.name}].emplace_back(parameter.layer.tier.name, field);
     }
+  const auto main = main_choice(tree, blueprint->scenario);
+  for (auto& [key, by_group] : by_layer_and_name) {
+    const std::string& first = by_group.front().second.value;
+    if (std::ranges::all_of(by_group, [&](const auto& one) { return one.second.value == first; }))
+      list.emplace_back(compared(both(key.first), "", for_all_groups(by_group))).is_main =
+          main && key.second == main->setting();
+    if (by_group.size() == 1) continue;
+    for (auto& [group, field] : by_group) {
+      // Groups that share a param cannot differ.
+      if (changes_a_param(field, tree)) continue;
+      field.label = with_remark(field.label, both(group));
+      list.push_back(compared(both(key.first), group + "/", field));
+    }
+  }
 }
 
 Field size_field(const Tier& tier, const std::shared_ptr<const Blueprint>& blueprint) {
@@ -91,22 +114,24 @@ Field param_field(const JsonMember& param) {
 
 std::vector<ComparedSetting> compared_settings(const Json& tree,
                                                const std::shared_ptr<const Blueprint>& blueprint) {
-  SettingList list;
+  std::vector<ComparedSetting> list;
   if (const Json* const params = tree.find("params"))
-    for (const JsonMember& param : params->members()) list.add(say(kComparedParams), "$", param_field(param));
+    for (const JsonMember& param : params->members())
+      list.push_back(compared(say(kComparedParams), "$", param_field(param)));
   add_protocol_settings(tree, blueprint, list);
   for (const Tier& tier : tiers_of(tree, blueprint->scenario))
-    list.add(say(kComparedSizes), "/nodes/", size_field(tier, blueprint));
-  for (const Field& field : network_fields(tree)) list.add(say(kComparedNetwork), "/network/", field);
+    list.push_back(compared(say(kComparedSizes), "/nodes/", size_field(tier, blueprint)));
+  for (const Field& field : network_fields(tree))
+    list.push_back(compared(say(kComparedNetwork), "/network/", field));
   for (const FaultId fault : faults_of(*blueprint))
     for (Field& field : step_fields(tree, blueprint->scenario, fault)) {
       if (!field.is_main || field.name == "name" || field.name == word_of(blueprint->step(fault).verb))
         continue;
       const UserText group = fault_label(fault, *blueprint);
       field.label = with_remark(field.label, group);
-      list.add(group, fmt::format("/timeline/{}/", fault.index()), std::move(field));
+      list.push_back(compared(group, fmt::format("/timeline/{}/", fault.index()), std::move(field)));
     }
-  return list.take();
+  return list;
 }
 
 }  // namespace netsplit::gui::builder

@@ -12,7 +12,7 @@ namespace netsplit::gui::builder {
 struct ComparedSetting {
   /// The heading in a list.
   UserText group;
-  /// Its name is unique in the list. It writes to all groups that have the setting, as --set does.
+  /// Its name is unique in the list. It writes to one group, or to all if they have the same value.
   Field field;
   /// The choices, or else half, once, twice and four times the present value. May be empty.
   std::vector<std::string> values{};

@@ -114,6 +114,8 @@ Outcome outcome_of(Player& player, const std::vector<std::string>& names) {
   const std::vector<batch::MeasureSource> sources = batch::measure_sources(*player.recording().blueprint, {});
   for (const batch::MeasureSource& source : sources) {
     const batch::MeasureEntry& entry = source.entry;
+    // The mean of a count comes in millionths, which a Measured cannot express.
+    if (batch::parts_of(entry) > 1) continue;
     outcome.measures.push_back(
         {entry.name, entry.unit, entry.type == ValueType::flag, entry.better,
          batch::measure(source, player.simulation()),

@@ -85,6 +85,9 @@ RunResult measured_result(RunEnding run, const Blueprint& blueprint) {
     result = {amount_text(run, *run.killed_members, blueprint), {}, true,
               none_of_measure(run.entry(*run.killed_members)),  {}, say(kResultGone)};
     run.killed_members.reset();
+  } else if (const auto outage = std::exchange(run.outage, {})) {
+    result = {
+        amount_text(run, *outage, blueprint), {}, true, half_of_measure(run.entry(*outage), outage->value)};
   } else if (const auto trouble = std::exchange(run.longest_trouble, {});
              trouble && run.main && run.main->is_only_start) {
     result = {amount_text(run, *trouble, blueprint),

@@ -333,8 +333,8 @@ std::optional<Condition> condition_of(NodeId node, const Moment& moment, const C
 }
 
 Pill title_pill(const NodeTitle& title, bool has_word) {
-  Pill pill{title.word, title.is_unique ? Paint::surface : Paint::text,
-            title.is_unique ? Paint::text : Paint::sunken};
+  const Pill pill{title.word, title.is_unique ? Paint::surface : Paint::text,
+                  title.is_unique ? Paint::text : Paint::sunken};
   return has_word ? pill : Pill{{}, pill.ink, pill.fill, Paint::none, Icon::leader};
 }
 

@@ -51,6 +51,7 @@ async function openScenario(asked) {
   const first = { ...untouched, file: found.file ?? (name.split("#")[0].split("/").pop() || "scenario") + ".json", text: found.text,
     seed: asked.get("seed") || "", sets: asked.getAll("set") };
   live.first = first;
+  building.caution = name && found.notice?.[0] ? found.notice : null;
   live.isOnlyInLink = !name;
   live.opened = "&" + new URLSearchParams([...asked].filter(([key]) => ["open", "seed", "set", "build"].includes(key)));
   engine.prepared = Promise.resolve(true);

@@ -11,6 +11,8 @@ const building = {
   step: 0,
   /** @type {Both | null} What the last edit has to say. */
   notice: null,
+  /** @type {Both | null} Set for the run behind a cell, whose scenario fits only its own fault. */
+  caution: null,
   isDragging: false,
 };
 
@@ -26,8 +28,10 @@ function tell(notice, keepBoth) {
   showNotice();
 }
 
+const cautionHere = () => (live.now.file === live.first.file ? building.caution : null);
+
 function showNotice() {
-  const [notice, warning] = [building.notice, live.timeline?.warning].map((words) => (words ? pick(words) : ""));
+  const [notice, warning] = [building.notice, cautionHere() ?? live.timeline?.warning].map((words) => (words ? pick(words) : ""));
   const hint = gesture.tool !== SELECT_TOOL ? "pressNode" : gesture.chosen.size ? "pressTool" : warning ? "" : "howToCut";
   element("kept").replaceChildren(notice || (hint && text(hint)), " ", made("span", "bad", warning));
 }
@@ -111,7 +115,7 @@ async function runEndings() {
   showEndings();
   const faultBars = live.timeline.steps.flatMap(({ bars }) => bars).filter(({ tone }) => tone === "harm");
   const bar = faultBars.find(({ step }) => step === building.step) ?? faultBars[0];
-  const lengths = bar ? await batchEngine.ask({ ask: "lengths", ...now, step: bar.step }) : {};
+  const lengths = bar && !cautionHere() ? await batchEngine.ask({ ask: "lengths", ...now, step: bar.step }) : {};
   if (building.asked !== now) return;
   if (lengths.isStopped) building.asked = null;
   building.lengths = lengths.bars?.length ? lengths : null;

@@ -88,7 +88,7 @@ function showWhy() {
   element("why-subject").replaceChildren(text("why") + " ", sentence("", capitalised(pick(why.title))));
   const wasOpen = all("#why-answer details[open]").length > 0;
   const onward = resultPart("p", "row", [buttonFor("", text("diagram"), () => openPicture("diagram")),
-    why.subject.result && pick(run.chosen) && buttonFor("", text("endings"), () => showTab("build"))]);
+    why.subject.result && buttonFor("", text("endings"), () => showTab("build"))]);
   renew(element("why-answer"), [...explanationBlocks(shown), tried === undefined ? onward : made("p", "tried", text("tried", tried))]);
   for (const details of all("#why-answer details")) details.toggleAttribute("open", wasOpen);
   markStep();

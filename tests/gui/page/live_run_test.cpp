@@ -276,3 +276,14 @@ TEST_CASE("a page warns of a fault on a node that nobody talks to") {
   CHECK(answer.at("/run/result/warning/0")->text().find("no message goes to or from n1") !=
         std::string::npos);
 }
+
+TEST_CASE("groups with different values are compared one by one") {
+  LiveRun run;
+  Json question{{"ask", "settings"}, {"file", "mine.json"}};
+  edit(run, question, {{"recipe", "web"}});
+  CHECK(run.answer(to_json_text(question)).find(R"("name":"server.workers")") == std::string::npos);
+  edit(run, question, {{"setting", "db/server.workers"}, {"value", "3"}});
+  const Json tree = json_or_text(question["text"].text());
+  CHECK(tree.at("/nodes/db/stack/0/server/workers")->integer() == 3);
+  CHECK(tree.at("/nodes/app/stack/0/server/workers")->integer() == 4);
+}

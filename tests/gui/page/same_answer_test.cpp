@@ -79,6 +79,14 @@ std::size_t compare_answers(const std::string& file, const char* most_events) {
       CHECK(page_answer(page, in_page, i) == terminal_answer(file, lines[i]));
     }
   };
+  if (run.at("/run/result/hasReason")->integer() == 1) {
+    const Json why = ask(page, {{"ask", "why"}, {"result", true}});
+    INFO(to_json_text(why));
+    CHECK(why.find("lines") != nullptr);
+  }
+  CHECK(
+      ask(page, {{"ask", "settings"}, {"file", file}, {"text", to_json_text(scenario)}}).at("/settings/0") !=
+      nullptr);
   compare("happened", "line");
   compare("expectations", "expected");
   return compared;
