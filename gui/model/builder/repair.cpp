@@ -67,6 +67,11 @@ bool drop_broken_items(Json& tree, const std::string& pointer, const std::vector
   return true;
 }
 
+std::size_t dependent_parts(const Scenario& scenario) {
+  return scenario.expectations.size() + scenario.bookmarks.size() + scenario.variants.size() +
+         scenario.network.links.size();
+}
+
 }  // namespace
 
 std::shared_ptr<const Blueprint> read_edited(const Json& tree, const Blueprint& before, Problems& problems) {
@@ -125,11 +130,6 @@ UserText drop_dead_params(Json& tree, const Json& old, const Blueprint& before) 
     drop_broken(tree, before);
   }
   return notice;
-}
-
-std::size_t dependent_parts(const Scenario& scenario) {
-  return scenario.expectations.size() + scenario.bookmarks.size() + scenario.variants.size() +
-         scenario.network.links.size();
 }
 
 UserText finish_edit(Json& tree, const Json& old, const Blueprint& before) {

@@ -25,9 +25,8 @@ UserText drop_dead_params(Json& tree, const Json& old, const Blueprint& before);
 /// notices.
 UserText finish_edit(Json& tree, const Json& old, const Blueprint& before);
 
-/// Counts the expectations, bookmarks, variants and link rules.
-std::size_t dependent_parts(const Scenario& scenario);
-/// Says how many of them an edit has removed. Empty if it has removed none.
+/// Says how many expectations, bookmarks, variants and link rules an edit has removed. Empty if it has
+/// removed none.
 UserText dropped_notice(const Scenario& before, const Scenario& after);
 
 }  // namespace netsplit::gui::builder

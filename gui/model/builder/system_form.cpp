@@ -70,8 +70,8 @@ class SystemForm {
     const std::vector<Tier> tiers = tiers_of(tree_, scenario);
     const Tier main = main_tier(tree_, scenario);
     for (const Tier& tier : tiers)
-      add_count(count_row(tier.name, tree_, scenario), tiers.size() == 1 ? say(kPanelNodes) : both(tier.name),
-                tier, &TierSize::nodes);
+      add_count(tier.name == tiers.front().name ? "nodes" : tier.name + ":nodes",
+                tiers.size() == 1 ? say(kPanelNodes) : both(tier.name), tier, &TierSize::nodes);
     add_count("zones", tiers.size() == 1 ? say(kPanelZones) : say(kPanelZonesOf, main.name), main,
               &TierSize::zones);
     std::vector<Field> network = network_fields(tree_);
@@ -314,10 +314,6 @@ class SystemForm {
 std::vector<FormRow> system_form(const Json& tree, const std::shared_ptr<const Blueprint>& blueprint,
                                  const FormState& state) {
   return SystemForm(tree, blueprint, state).rows();
-}
-
-std::string count_row(const std::string& tier, const Json& tree, const Scenario& scenario) {
-  return tier == tiers_of(tree, scenario).front().name ? "nodes" : tier + ":nodes";
 }
 
 }  // namespace netsplit::gui::builder

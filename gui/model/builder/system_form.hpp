@@ -32,7 +32,4 @@ struct FormState {
 std::vector<FormRow> system_form(const Json& tree, const std::shared_ptr<const Blueprint>& blueprint,
                                  const FormState& state);
 
-/// The id of the row with the number of nodes of this tier.
-std::string count_row(const std::string& tier, const Json& tree, const Scenario& scenario);
-
 }  // namespace netsplit::gui::builder

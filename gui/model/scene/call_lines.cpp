@@ -15,7 +15,7 @@ constexpr std::ptrdiff_t kMostPassingLines = 20, kMostLabels = 14;
 /// The recent messages of a line in one direction.
 struct LineLoad {
   double sent = 0, lost = 0;
-  std::map<std::uint16_t, std::size_t> names = {};
+  std::map<std::uint16_t, std::size_t> names;
 
   void add(const std::vector<Sending>& all, SimTime now, Duration window) {
     const auto end = std::ranges::upper_bound(all, now, {}, &Sending::sent);

@@ -130,6 +130,7 @@ function prepare() {
 /** @param {boolean} on whether the page can be changed */
 function offer(on) {
   for (const e of all("#tabs, .live")) e.hidden = !on;
+  for (const e of all("#link, [data-as=link]")) e.hidden ||= !("CompressionStream" in globalThis);
   element("expected").classList.toggle("asked", on);
   if (!on) live.setup = null;
   if (!on) showTab("watch");
