@@ -287,3 +287,9 @@ TEST_CASE("groups with different values are compared one by one") {
   CHECK(tree.at("/nodes/db/stack/0/server/workers")->integer() == 3);
   CHECK(tree.at("/nodes/app/stack/0/server/workers")->integer() == 4);
 }
+
+TEST_CASE("a question about a bad state does not hide that state from the result") {
+  LiveRun run;
+  const Json answer = answer_of(run, asked("run", "deploys/second-cluster.json"));
+  CHECK(answer.at("/run/result/rest/0")->text().find("at the end: two clusters") != std::string::npos);
+}
