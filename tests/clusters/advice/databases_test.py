@@ -179,8 +179,9 @@ class Storms(unittest.TestCase):
 
     def test_only_the_synchronous_mode_keeps_all_writes(self):
         self.assertTrue(self.finds("never db2.primary or db3.primary", 10))
-        self.assertTrue(self.finds("kept", 100, "--set", "patroni.synchronous-mode=false"))
-        self.assertFalse(self.finds("kept", 5000))
+        # The guarantee begins when the first leader has stored its name. Even storms spare that start.
+        self.assertTrue(self.finds("kept", 100, "--even-storms", "--set", "patroni.synchronous-mode=false"))
+        self.assertFalse(self.finds("kept", 5000, "--even-storms"))
 
 
 if __name__ == "__main__":
