@@ -23,7 +23,7 @@ QString row_markup(const ExplanationLine& line, const Desk& desk) {
   const QString text = markup_of(line.text, desk);
   if (line.kind == ExplanationLine::Kind::step)
     return QStringLiteral(
-               "<tr bgcolor=\"%1\"><td style=\"padding:5px; color:%2\"><b>%3</b></td><td width=\"100%\" style=\"padding:5px\">"
+               "<tr style=\"background:%1\"><td style=\"padding:5px; color:%2\"><b>%3</b></td><td width=\"100%\" style=\"padding:5px\">"
                "<a href=\"step:%3\" style=\"text-decoration:none; color:%4\"><span style=\"color:%2\">%5</span><br>%6</a></td></tr>")
         .arg(desk.theme()
                  .colour(desk.answer_step() == line.number - 1 ? Paint::accent_soft : Paint::surface)

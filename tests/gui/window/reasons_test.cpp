@@ -28,9 +28,12 @@ std::uint32_t first_mark_after(const Recording& run, SimTime t) {
 
 std::int64_t darkness(QWidget& pane) {
   const QImage image = pane.grab().toImage();
+  // The ground is never dimmed.
+  const int ground = QColor(image.pixel(0, 0)).lightness();
   std::int64_t sum = 0;
   for (int x = 0; x < image.width(); ++x)
-    for (int y = 0; y < image.height(); ++y) sum += 255 - QColor(image.pixel(x, y)).lightness();
+    for (int y = 0; y < image.height(); ++y)
+      sum += std::max(0, ground - QColor(image.pixel(x, y)).lightness());
   return sum;
 }
 
