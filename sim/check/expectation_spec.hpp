@@ -53,6 +53,8 @@ struct ExpectationSpec {
   Place place;
   /// A protocol declares it. It follows the expectations of the file, and has no place there.
   bool is_invariant = false;
+  /// It is an option of a question. The scenario neither wants it to hold nor to fail.
+  bool is_option = false;
 };
 
 /// An expectation as programs write it that make a judge without a scenario; it becomes the struct above.

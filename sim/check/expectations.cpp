@@ -116,6 +116,7 @@ class ExpectationsMaker {
     e.whatever_faults_did = spec.whatever_faults_did;
     e.points = spec.points;
     e.meant_to_fail = !spec.fails.empty();
+    e.is_option = spec.is_option;
     e.window = read_window(index, spec);
     result_->expectations.push_back(std::move(e));
     auto claim = parse_claim(spec.claim.text, vocabulary_);

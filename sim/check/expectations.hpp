@@ -65,6 +65,8 @@ struct Expectation {
   bool whatever_faults_did = false;
   std::int64_t points = 1;
   bool meant_to_fail = false;
+  /// As in ExpectationSpec.
+  bool is_option = false;
 
   /// Judged once, when its window closes.
   bool is_judged_once() const {

@@ -76,9 +76,7 @@ std::shared_ptr<const Blueprint> with_answers(std::shared_ptr<const Blueprint> b
   if (claims.empty()) return blueprint;
   Scenario scenario = blueprint->scenario;
   for (ExpectationSpec& claim : claims) {
-    // Otherwise the option "two-clusters" would declare that state as wanted, and the run's ending would omit
-    // it.
-    claim.fails = {"an option may be wrong", "una opción puede ser falsa"};
+    claim.is_option = true;
     scenario.expectations.push_back(std::move(claim));
   }
   Problems problems;

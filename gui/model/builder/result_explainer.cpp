@@ -92,11 +92,14 @@ const Remedy* confirmed_remedy(const Explanation& answer) {
   return best != nullptr && best->holds && !best->does_harm ? best : nullptr;
 }
 
-UserText ResultExplainer::result_with(const Remedy& remedy) const {
+UserText ResultExplainer::result_with(const Remedy& remedy) {
   if (result_.expectation) return holds_with(remedy);
-  const Draft changed(blueprint_->scenario.file, tree_, {.sets = remedy.sets});
-  return say(kResultWith, remedy.change,
-             result_.cured.empty() ? plain_result(changed.settled_tree(), *blueprint_) : result_.cured);
+  UserText& result = with_settings_.try_emplace(remedy.sets, result_.cured).first->second;
+  if (result.empty()) {
+    const Draft changed(blueprint_->scenario.file, tree_, {.sets = remedy.sets});
+    result = plain_result(changed.settled_tree(), *blueprint_);
+  }
+  return say(kResultWith, remedy.change, result);
 }
 
 UserText holds_with(const Remedy& remedy) {

@@ -1,8 +1,11 @@
 #pragma once
 // Explains the result of a run, as `why` explains an expectation that forbids it.
 
+#include <map>
 #include <memory>
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "gui/model/builder/endings.hpp"
 #include "sim/explain/explainer.hpp"
@@ -19,7 +22,7 @@ class ResultExplainer {
   /// The best answer so far. Its sentences speak of the result, and not of the added expectation.
   Explanation explain();
   /// "With client.retries = 12: no request fails."
-  UserText result_with(const Remedy& remedy) const;
+  UserText result_with(const Remedy& remedy);
   const Explainer& explainer() const { return *explainer_; }
   ExpectationIndex subject() const { return index_; }
 
@@ -33,6 +36,8 @@ class ResultExplainer {
   std::unique_ptr<Explainer> explainer_;
   /// The result without the causes, once they are known.
   std::optional<UserText> tested_;
+  /// The results of the remedies, by their settings. Each costs a run.
+  std::map<std::vector<std::string>, UserText> with_settings_;
 };
 
 /// The remedy that a front end offers. Null unless a second run has confirmed one that does no harm.

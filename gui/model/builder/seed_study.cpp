@@ -75,7 +75,7 @@ std::vector<SeedStudy::Figure> SeedStudy::figures_of(const Simulation& run) {
   for (const RunEnding::Amount& state : ending.bad_states)
     figures.push_back({{ending.entry(state).name, say(kStudyEndsIn, plain_name(ending.entry(state)))}, 1});
   const auto& stated = run.blueprint().scenario.expectations;
-  if (const bool fails = !unmet_in(run, stated.size()).empty();
+  if (const bool fails = !failed_expectations(run, stated.size()).empty();
       fails || !std::ranges::all_of(stated, &ExpectationSpec::is_invariant))
     figures.push_back({{"unmet", say(kStudyUnmet)}, fails ? 1.0 : 0.0});
   return figures;

@@ -103,7 +103,7 @@ RunResult measured_result(RunEnding run, const Blueprint& blueprint) {
 
 UserText RunResult::whole() const { return joined(lead, "; ", rest); }
 
-std::vector<std::size_t> unmet_in(const Simulation& run, std::size_t stated) {
+std::vector<std::size_t> failed_expectations(const Simulation& run, std::size_t stated) {
   std::vector<std::size_t> unmet;
   for (std::size_t e = 0; e < stated; ++e)
     if (run.judge().judgements()[e].verdict == Verdict::failed) unmet.push_back(e);
@@ -116,7 +116,7 @@ RunResult result_of(const Simulation& run, std::size_t stated) {
   RunResult result = measured_result(ending, run.blueprint());
   if (const auto& requests = ending.requests; requests.ok > 0 && requests.not_ok + requests.waiting == 0)
     (result.lead.empty() ? result.lead : result.rest) = joined(say(kResultNoneFails), "; ", result.rest);
-  if (const auto unmet = unmet_in(run, stated); !unmet.empty()) {
+  if (const auto unmet = failed_expectations(run, stated); !unmet.empty()) {
     // The invariant of a protocol counts only if it fails.
     std::size_t all = 0;
     for (std::size_t e = 0; e < stated; ++e)

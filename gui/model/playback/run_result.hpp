@@ -27,7 +27,7 @@ struct RunResult {
 };
 
 /// The positions of the first `stated` expectations that fail. A lesson adds further ones.
-std::vector<std::size_t> unmet_in(const Simulation& run, std::size_t stated);
+std::vector<std::size_t> failed_expectations(const Simulation& run, std::size_t stated);
 
 RunResult result_of(const Simulation& run, std::size_t stated);
 

@@ -33,7 +33,8 @@ bool begins_with(std::string_view text, std::string_view prefix) {
 /// An expectation says of the property whether it should be.
 Better stated(const Expectations& plan, std::string_view property) {
   for (const Expectation& expectation : plan.expectations) {
-    if (expectation.meant_to_fail || plan.watches[expectation.watch].claim.text != property) continue;
+    if (expectation.meant_to_fail || expectation.is_option) continue;
+    if (plan.watches[expectation.watch].claim.text != property) continue;
     return expectation.mode == ExpectationSpec::Mode::never ? Better::less : Better::more;
   }
   return Better::neutral;
