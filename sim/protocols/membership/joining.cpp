@@ -2,6 +2,7 @@
 // welcome() of cluster/ClusterDaemon.scala.
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/say.hpp"
 #include "sim/protocols/membership/membership.hpp"
@@ -13,6 +14,8 @@ namespace {
 constexpr Duration kAskSeedsEvery = std::chrono::seconds{1};
 /// Seed nodes if none are named.
 constexpr std::size_t kSeeds = 3;
+/// In a normal start, the first seed node founds the cluster after one timeout.
+constexpr std::uint32_t kTimeoutsUntilNotice = 3;
 
 constexpr Text kFounds{"it is the first seed node, and no other one answered as a member",
                        "es el primer nodo semilla y ningún otro respondió como miembro"};
@@ -44,8 +47,6 @@ void ClusterMembership::seek(Ctx& ctx) {
 }
 
 void ClusterMembership::note_silent_seeds(Ctx& ctx) {
-  // In a normal start, the first seed node founds the cluster after one timeout.
-  constexpr std::uint32_t kTimeoutsUntilNotice = 3;
   if (++rounds_without_seed_ != kTimeoutsUntilNotice) return;
   const NodeId first = seeds(ctx).front();
   ctx.missing(first, ctx.now() - ctx.config().seed_node_timeout);
@@ -69,6 +70,7 @@ void ClusterMembership::on_message(Ctx& ctx, NodeId from, const InitJoinAck&) {
   ctx.disarm(Timer::seeds_silent);
   ctx.send(from, Join{state_.self, own_version(ctx)}, ctx.config().lane);
   ctx.arm(Timer::no_welcome, ctx.config().retry_unsuccessful_join_after);
+  if (std::exchange(rounds_without_seed_, 0) >= kTimeoutsUntilNotice) ctx.mark(SeedAnswers{});
 }
 
 void ClusterMembership::on_message(Ctx& ctx, NodeId from, const InitJoinNack&) {

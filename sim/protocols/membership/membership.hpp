@@ -131,7 +131,7 @@ struct ClusterMembership : Membership, ClusterView {
   using MayUse = List<LifeWatch, k8s::OwnPod>;
   using Provides = List<Membership, ClusterView>;
   using Marks = List<Joined, Promoted, WeaklyPromoted, Downed, Removed, ShutDown, Exited, Stuck,
-                     BootstrapWaits, JoinFailed, SeedsSilent, TooFewMembers>;
+                     BootstrapWaits, JoinFailed, SeedsSilent, TooFewMembers, SeedAnswers>;
   using Commands = List<DownCommand, LeaveCommand>;
   /// A node that was downed or leaves stops by itself.
   static constexpr bool may_exit = true, depends_on_name = true;

@@ -227,6 +227,17 @@ struct SeedsSilent {
   }
 };
 
+/// Mark: a seed node answers after SeedsSilent. The node may still have to wait for its welcome.
+struct SeedAnswers {
+  static constexpr std::string_view name = "seed-answers";
+  static constexpr std::string_view spanish = "responde una semilla";
+  static constexpr std::string_view ends = "seeds-silent";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} {nodes:asks|ask} to join", "{node} {nodes:pide|piden} entrar"};
+  static constexpr Text because{"a seed node has answered as a member",
+                                "un nodo semilla ha respondido como miembro"};
+};
+
 /// Mark: a leader has kept joining members waiting for a while.
 struct TooFewMembers {
   static constexpr std::string_view name = "too-few-members";
