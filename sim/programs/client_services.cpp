@@ -104,12 +104,13 @@ Effect stored_reply(const Line& body, const FindNode& find, Effects& out) {
           .a = static_cast<std::int64_t>(wire_bytes(reply))};
 }
 
-/// The declared fields of a request lack its operation, by which a program recognises a repetition.
+/// The declared fields of a message lack its operation, by which a program recognises a repetition.
 template <class M>
-std::vector<std::pair<std::string, Value>> operation_of(const void* message) {
-  const Line body = request_body<M>(message);
-  if (!body.contains("operation")) return {};
-  return {{"operation", Value::count(body["operation"].get<std::int64_t>())}};
+std::vector<std::pair<std::string, Value>> operation_of([[maybe_unused]] const void* message) {
+  if constexpr (requires(M m) { m.operation.value; })
+    return {{"operation",
+             Value::count(static_cast<std::int64_t>(static_cast<const M*>(message)->operation.value))}};
+  else return {};
 }
 
 template <class... M>
@@ -120,6 +121,7 @@ void add_requests(List<M...> /*messages*/, std::size_t port, ClientService& serv
 
 template <class... M>
 void add_replies(List<M...> /*messages*/, std::size_t port, ClientService& service) {
+  ((service.calls[port].messages[index_in<M, List<M...>>].content = operation_of<M>), ...);
   (service.replies.push_back({M::name, port, index_in<M, List<M...>>, stored_reply<M>}), ...);
 }
 

@@ -26,6 +26,8 @@ struct LoadOptions {
   /// The longest time that a program may compute or sleep before it answers. The declaration may take three
   /// times as long.
   Duration patience = std::chrono::seconds{10};
+  /// Gets a node's name and its next event in the line protocol, before the protocol's program gets it.
+  std::function<void(const std::string&, const std::string&)> watch{};
 };
 
 /// Pass the result to registry_with(). Throws BadInput.

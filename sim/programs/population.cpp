@@ -28,8 +28,8 @@ constexpr Text kTinyPeriod{
     "a timer has a period of {0} ns. Numbers are nanoseconds: write \"{0}ms\" or \"{0}s\"",
     "un temporizador tiene un periodo de {0} ns. Los números son nanosegundos: escriba \"{0}ms\" o \"{0}s\""};
 constexpr Text kTinyDelay{
-    "a timer has a delay of less than 10 µs. Numbers are nanoseconds: for seconds, write a text such as \"3s\".",
-    "un temporizador tiene un plazo de menos de 10 µs. Los números son nanosegundos: para segundos, escriba un texto como \"3s\"."};
+    "a timer has a delay of {0} ns, which is less than 1 ms. Numbers are nanoseconds: write a text such as \"300ms\" or \"3s\".",
+    "un temporizador tiene un plazo de {0} ns, que es menos de 1 ms. Los números son nanosegundos: escriba un texto como \"300ms\" o \"3s\"."};
 constexpr Text kBadSubject{
     "the timer {} must always be about a node, or always about a whole number from 0 on. Here it is about {}",
     "el temporizador {} debe referirse siempre a un nodo, o siempre a un entero a partir de 0. Aquí se refiere a {}"};
@@ -48,8 +48,9 @@ constexpr Text kManyNodes{"a program can run on at most {} nodes",
 
 /// Each node gets the names of all others.
 constexpr std::size_t kMostProgramNodes = 2000;
-/// A shorter time was probably meant as seconds or milliseconds. Unit: nanoseconds.
-constexpr std::int64_t kTinyTime = 10'000;
+/// A smaller number was probably meant as seconds or milliseconds. Such a period is refused, and such a delay
+/// gets a warning. Unit: nanoseconds.
+constexpr std::int64_t kShortestPeriod = 10'000, kShortestDelay = 1'000'000;
 
 std::uint8_t position_of(const Line& name, const std::vector<std::string>& names, const char* list) {
   const auto found = std::ranges::find(names, name.get_ref<const std::string&>());
@@ -94,6 +95,7 @@ struct EffectReader {
   void send(const Line& effect) {
     if (!effect.at(3).is_object()) reject(kBadBody, excerpt(effect[3].dump()));
     const NodeId to = node_from(effect[1], find);
+    if (declared.check_sees_messages) sent.push_back(Line::array({effect[1], effect[2], effect[3]}));
     if (declared.service != nullptr &&
         (!(to == self || contains(node.mirror.others, to)) ||
          std::ranges::count(declared.messages, effect[2].get<std::string>()) == 0))
@@ -114,12 +116,12 @@ struct EffectReader {
     for (const ClientService::Reply& kind : declared.service->replies) {
       names.push_back(kind.name);
       if (kind.name != effect[2].get_ref<const std::string&>()) continue;
-      Effect sent = kind.store(effect[3], find, out);
-      sent.index = static_cast<std::uint8_t>(kind.index);
+      Effect answer = kind.store(effect[3], find, out);
+      answer.index = static_cast<std::uint8_t>(kind.index);
       // The program's own port comes first.
-      sent.slot = static_cast<std::uint16_t>(1 + declared.service->serves.size() + kind.port);
-      sent.node = client;
-      return out.add(sent);
+      answer.slot = static_cast<std::uint16_t>(1 + declared.service->serves.size() + kind.port);
+      answer.node = client;
+      return out.add(answer);
     }
     if (client == self || contains(node.mirror.others, client))
       position_of(effect[2], declared.messages, "messages");
@@ -142,10 +144,11 @@ struct EffectReader {
     Effect timer = timer_effect(Effect::Kind::arm, effect);
     timer.a = nanoseconds_from(effect.at(3));
     timer.b = nanoseconds_from(effect.at(4));
-    if (timer.b > 0 && timer.b < kTinyTime && effect[4].is_number()) reject(kTinyPeriod, effect[4].dump());
-    if (timer.a > 0 && timer.a < kTinyTime && effect[3].is_number()) {
+    if (timer.b > 0 && timer.b < kShortestPeriod && effect[4].is_number())
+      reject(kTinyPeriod, effect[4].dump());
+    if (timer.a > 0 && timer.a < kShortestDelay && effect[3].is_number()) {
       const auto lock = lock_programs();
-      declared.program->warn(kTinyDelay);
+      declared.program->warn(kTinyDelay, {effect[3].dump(), effect[3].dump()});
     }
     node.mirror.timer_lengths.resize(declared.timers.size());
     node.mirror.timer_lengths[timer.index] = Duration{std::max(timer.a, timer.b)};
@@ -192,8 +195,8 @@ struct EffectReader {
   Effects& out;
   FindNode find;
   NodeId self;
-  /// The new values of fields, for the check.
-  Line changed;
+  /// For the check: the new values of fields, and the messages.
+  Line changed{}, sent{};
 };
 
 class ProgramPopulation final : public Population {
@@ -229,15 +232,18 @@ class ProgramPopulation final : public Population {
     const std::string keys = event_keys(call, frame);
     if (keys.empty()) return;
     ProgramNode& node = nodes_[frame.local];
-    const std::string answer = node.remote.answer(fmt::format(R"({{"now":{},"wall":{},{}}})", ns(frame.now),
-                                                              frame.wall.time_since_epoch().count(), keys));
+    const std::string event = fmt::format(R"({{"now":{},"wall":{},{}}})", ns(frame.now),
+                                          frame.wall.time_since_epoch().count(), keys);
+    declared_->program->show_event((*frame.names)[frame.self.index()], event);
+    const std::string answer = node.remote.answer(event);
     frame.effects->add({.kind = Effect::Kind::digest, .about = About{hash_name(answer)}});
     EffectReader reader{*declared_, node, *frame.effects,
                         [&](const std::string& name) { return node_called(name, frame); }, frame.self};
     for_each_effect(answer, [&](const Line& effect) { reader.apply(effect); });
-    if (check_ &&
-        (call.kind == Call::Kind::start || call.kind == Call::Kind::command || !reader.changed.empty()))
-      tell_check(call, frame, reader.changed);
+    if (!check_) return;
+    const std::string cause =
+        cause_keys(call, frame, event) + (reader.sent.empty() ? "" : R"(,"sent":)" + reader.sent.dump());
+    if (!cause.empty() || !reader.changed.empty()) tell_check(frame, reader.changed, cause);
   }
 
   UserText objection(const std::string& rule) const { return check_ ? check_->objection(rule) : UserText{}; }
@@ -251,18 +257,23 @@ class ProgramPopulation final : public Population {
         return other->check_.value();
   }
 
-  void tell_check(const Call& call, const Frame& frame, const Line& changed) const {
+  /// The keys that describe a call to the check, each after a comma. Empty for other calls.
+  std::string cause_keys(const Call& call, const Frame& frame, const std::string& event) const {
+    if (call.kind == Call::Kind::start) return R"(,"starts":true)";
+    if (call.kind == Call::Kind::command)
+      return fmt::format(R"(,"command":"{}","body":{})", declared_->command_names[call.index],
+                         object_text(declared_->commands[call.index], call.body, frame));
+    if (call.kind != Call::Kind::message || !declared_->check_sees_messages) return {};
+    const Line message = parse_line(event);
+    return R"(,"received":)" + Line::array({message["from"], message["name"], message["body"]}).dump();
+  }
+
+  void tell_check(const Frame& frame, const Line& changed, const std::string& cause) const {
     CheckRun& check = shared_check(*frame.stacks);
     if (!check.has_started())
       check.tell(fmt::format(R"({{"on":"start","nodes":{},"fields":{}}})", peer_names(frame).dump(),
                              object_text(declared_->fields, &declared_->fields.defaults, frame)),
                  *frame.effects);
-    const std::string cause =
-        call.kind == Call::Kind::start ? R"(,"starts":true)"
-        : call.kind == Call::Kind::command
-            ? fmt::format(R"(,"command":"{}","body":{})", declared_->command_names[call.index],
-                          object_text(declared_->commands[call.index], call.body, frame))
-            : "";
     check.tell(fmt::format(R"({{"on":"change","now":{},"node":{},"fields":{}{}}})", ns(frame.now),
                            json_quoted((*frame.names)[frame.self.index()]),
                            changed.empty() ? "{}" : changed.dump(), cause),

@@ -40,6 +40,10 @@ class Program {
   std::uint64_t hash() const { return hash_; }
   void note_use() { is_used_ = true; }
   bool is_used() const { return is_used_; }
+  /// Calls LoadOptions::watch.
+  void show_event(const std::string& node, const std::string& event) const {
+    if (options_.watch) options_.watch(node, event);
+  }
 
   // The following functions require lock_programs().
 

@@ -175,6 +175,7 @@ ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Re
                     names_at(declaration, "messages"), names_at(declaration, "timers")};
   refuse_collections(declared.params);
   declared.check = check;
+  declared.check_sees_messages = check && part_of(check->declaration(), "sees-messages") == true;
   declared.has_ordered_channels = part_of(declaration, "ordered-channels") == true;
   ProtocolInfo info;
   info.name = checked_name(declaration.at("name"));

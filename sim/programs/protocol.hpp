@@ -42,6 +42,7 @@ struct Declared {
   bool has_ordered_channels = false;
   std::vector<DeclaredCells> cells{};
   std::vector<DeclaredTimer> shown_timers{};
+  bool check_sees_messages = false;
 };
 
 /// netsplit's copy of a node's fields. Conditions, badges and higher layers read it without asking the

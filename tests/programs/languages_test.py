@@ -104,6 +104,9 @@ class Python(Language, unittest.TestCase):
     mistakes = [
         ('self.saved["x"] = 1', 4, "write self.save(x="),
         ('self.send("a", "a_value", valeu=1)', 4, "probe.py:5: TypeError"),
+        ('self.send("a", "a_value", value=Probe())', 4, "a Probe cannot be sent or saved"),
+        ('self.save(x=__import__("collections").defaultdict(int))', 0, "a defaultdict arrives as a plain dict"),
+        ('self.after(20_000, "late", 1)', 0, "a delay of 20000 ns"),
         ("self.leadng = True", 0, "Did you mean the field leading?"),
     ]
     source = """from netsplit import *; import time
@@ -133,6 +136,15 @@ run(Fifo)
         "clock": "self.save(at=time.time_ns())",
     }
 
+    def test_records_arrive_and_are_saved_with_their_types(self):
+        records = """import dataclasses, enum, typing
+Pair, Role, Bits = typing.NamedTuple("Pair", term=int, value=set), enum.IntEnum("Role", "A B"), enum.Flag("Bits", "X Y")
+Box = dataclasses.make_dataclass("Box", ["pair", "role"], frozen=True)
+VALUE = [Box(Pair(1, {2}), Role.B), {Role.A: Bits.X | Bits.Y}]
+"""
+        self.source = re.sub("VALUE = .*\n", records, self.source).replace("value == VALUE", "repr(value) == repr(VALUE)")
+        self.assertIn("equal: True", self.probe('self.save(x=VALUE); self.send("a", "a_value", value=self.saved["x"])', 0))
+
     def test_the_guide_finds_and_explains_two_leaders(self):
         guide = (ROOT / "docs/extending/protocol.md").read_text(encoding="utf-8")
         for language, name in [("python", "leader.py"), ("json", "leader.json")]:
@@ -157,11 +169,12 @@ class Elixir(Language, unittest.TestCase):
     interpreter, extension = "elixir", ".exs"
     mistakes = [
         ("Netsplit.save(n, x: 1)", 0, "probe.exs:5: node b at 2 s: this action has no effect"),
+        ('n = Netsplit.send_to(n, "a", :a_value, %URI{})', 4, "give the struct a key"),
         ("Process.send_after(self(), :x, 1)", 0, "probe.exs:5: Process.send_after is not simulated"),
     ]
     source = """Code.require_file("netsplit.ex", System.fetch_env!("NETSPLIT_MODULES"))
 defmodule Probe do
-  @value %{1 => {2.5e30, nil}, ":a" => MapSet.new([:a, "ñ\\n", <<255>>, 2 ** 70]), b: [c: String.duplicate("x", 300_000)]}
+  @value %{1 => {2.5e30, nil}, ":a" => MapSet.new([:a, "ñ\\n", <<255>>, 2 ** 70]), s: %URI{port: 1}, b: [c: String.duplicate("x", 300_000)]}
   def handle({:command, :go, _}, n) do
     LINE
     n

@@ -12,6 +12,7 @@ defmodule Netsplit do
   @doc "Sends a message to one node, or to several. The body arrives as a map."
   @spec send_to(map, String.t() | Enumerable.t(), atom, keyword | map) :: map
   def send_to(n, to, message, body \\ []) do
+    if is_struct(body), do: raise(ArgumentError, "give the struct a key, as in send_to(n, to, :#{message}, entry: entry)")
     body = Map.new(body, fn {key, value} when is_atom(key) -> {key, Json.pack(value)} end)
     each(n, to, &[:send, &1, Server.hyphens(message), body])
   end
@@ -45,7 +46,7 @@ defmodule Netsplit do
   end
 
   @doc "Declares the module to netsplit, and answers its events. A module with `decide/2` is a strategy."
-  @spec run(module, keyword) :: no_return
+  @spec run(module, keyword) :: term
   defdelegate run(module, options), to: Server
 
   defp each(n, all, make) when is_list(all) or is_struct(all), do: Enum.reduce(all, n, &effect(&2, make.(&1)))
@@ -75,7 +76,7 @@ defmodule Netsplit.Server do
     Process.put(:netsplit_actions, [{effect, trace} | Process.get(:netsplit_actions, [])])
   end
 
-  @spec run(module, keyword) :: no_return
+  @spec run(module, keyword) :: term
   def run(module, options) do
     lists = for key <- [:params, :fields, :state, :messages, :timers, :marks, :commands, :badge, :invariants], do: {key, []}
     declared = Map.new(Keyword.validate!(options, [:name, :about, :provides, :uses, :ordered_channels] ++ lists))
@@ -84,10 +85,35 @@ defmodule Netsplit.Server do
       raise ArgumentError, "a node already has the key #{inspect(name)}; choose another name"
     end
 
-    # netsplit starts Erlang with -noinput, so this port can read standard input.
-    port = Port.open({:fd, 0, 1}, [:binary, :eof, line: 65_536])
     files = [to_string(module.module_info(:compile)[:source]) | Enum.sort(Code.required_files() -- [__ENV__.file])]
-    server = %{module: module, declared: declared, port: port, pid: self(), files: files, steps: :counters.new(1, [])}
+    server = %{module: module, declared: declared, port: nil, pid: self(), files: files, steps: :counters.new(1, [])}
+    if file = System.get_env("NETSPLIT_REPLAY"), do: replay(server, file), else: connect(server)
+  end
+
+  # Repeats one node's events of a lab's failing run, and prints each with its effects.
+  defp replay(server, file) do
+    [head | lines] = for line <- String.split(File.read!(file), ["\r", "\n"], trim: true), do: Json.decode(line)
+    node = System.get_env("NETSPLIT_NODE") || head["node"]
+
+    for %{"node" => ^node, "time" => time, "event" => event} <- lines, reduce: nil do
+      life ->
+        words = Enum.reject([event["on"], event["name"], event["from"] || event["peer"]], &is_nil/1)
+        IO.puts([String.pad_leading(time, 9), "  #{node}: ", Enum.join(words, " "), body_text(event["body"])])
+        {effects, life} = step(server, event, life)
+        for [:send, to, name, body] <- effects, do: IO.puts("              sends #{name}#{body_text(body)} -> #{to}")
+        for [:field, name, value] <- effects, do: IO.puts("              #{name} = #{inspect(value, charlists: :as_lists)}")
+        life
+    end
+  end
+
+  defp body_text(nil), do: ""
+
+  defp body_text(body),
+    do: " " <> inspect(Map.new(body, fn {k, v} -> {atom(to_string(k)), Json.unpack(v)} end), charlists: :as_lists)
+
+  defp connect(server) do
+    # netsplit starts Erlang with -noinput, so this port can read standard input.
+    server = %{server | port: Port.open({:fd, 0, 1}, [:binary, :eof, line: 65_536])}
     Process.group_leader(self(), spawn_link(fn -> relay_prints(server) end))
     # Logger writes to the process of this name.
     Process.unregister(:user)
@@ -252,6 +278,7 @@ defmodule Netsplit.Server do
 
   defp atom(name), do: String.to_atom(String.replace(name, "-", "_"))
   defp atom_keys(map, convert \\ & &1), do: Map.new(map, fn {key, value} -> {atom(key), convert.(value)} end)
+  defp write(%{port: nil}, %{warning: text, at: place}), do: IO.puts("#{place}: #{text}")
   defp write(server, value), do: Port.command(server.port, [Json.encode(value), ?\n])
 
   # Returns the innermost line in the user's files. A tail call leaves none.
@@ -332,6 +359,8 @@ defmodule Netsplit.Json do
   def encode(v) when is_binary(v), do: [?", for(<<c <- v>>, do: escape(c)), ?"]
   def encode(v) when is_tuple(v), do: encode(Tuple.to_list(v))
   def encode(%MapSet{} = v), do: encode(Enum.sort(v))
+  # In a field, a struct is the list of its values.
+  def encode(%kind{} = v), do: encode(for %{field: key} <- kind.__info__(:struct), do: Map.fetch!(v, key))
   def encode(v) when is_map(v), do: object(Enum.sort(v))
   def encode([{key, _} | _] = v) when is_atom(key), do: object(v)
   def encode(v) when is_list(v), do: [?[, Enum.map_intersperse(v, ?,, &encode/1), ?]]

@@ -13,6 +13,8 @@ import sys
 from types import FrameType, TracebackType
 from typing import Any, BinaryIO, Callable, Dict, Iterable, Iterator, NamedTuple, Tuple, Union
 
+from netsplit_values import decode, encode, pack, plain, plain_collection, unpack
+
 MILLISECOND = 1_000_000
 SECOND = 1_000_000_000
 
@@ -23,6 +25,8 @@ Json = Dict[str, Any]
 Ruling = Tuple[str, Text]  # a decision and its reason
 
 _IS_BROWSER = sys.platform == "emscripten"
+_IS_REPLAY = "NETSPLIT_REPLAY" in os.environ
+_NO_DEBUGGER = "a debugger cannot stop a simulated run. After a failure, `netsplit lab --debug` repeats one node with it"
 _MOST_EFFECTS = 100_000
 _PATIENCE = 5  # seconds
 _ZEROS: Json = {"flag": False, "text": "", "node": None, "nodes": set(), "list": [], "map": {}}
@@ -112,7 +116,7 @@ class Node:
         """Records a moment for reports and `why`."""
         if name not in self.marks:
             raise ValueError(f"declare {name!r} in the class attribute marks")
-        _effect("mark", _hyphens(name), {_hyphens(key): _plain(value) for key, value in fields.items()}, because)
+        _effect("mark", _hyphens(name), {_hyphens(key): plain(value) for key, value in fields.items()}, because)
 
     def missing(self, peer: str, since: int) -> None:
         """Tells `why` that the following effects happen because nothing came from the peer since that time."""
@@ -121,7 +125,7 @@ class Node:
     def save(self, /, **values: object) -> None:
         """Adds copies of the values to self.saved, which survives a crash."""
         _Step.life.durable = {**_Step.life.durable, **_pack(values)}
-        self.saved = _Saved(_unpack(_Step.life.durable))
+        self.saved = _Saved(unpack(_Step.life.durable))
         _effect("durable", _Step.life.durable)
 
 
@@ -172,7 +176,7 @@ def _live(begin: Callable[[Json], Any], event: Json) -> None:
 
 def _serve(declaration: Json, handle: Callable[[Json], None]) -> None:
     def answer(line: str) -> None:
-        event = json.loads(line)
+        event, _end = decode(line)
         if "drop" in event:
             _Step.lives.pop(event["drop"], None)
             return
@@ -185,6 +189,10 @@ def _serve(declaration: Json, handle: Callable[[Json], None]) -> None:
             _write([["error", _error_text(error)]])
         _Step.seconds = None
 
+    if _IS_REPLAY:
+        from netsplit_replay import replay  # It imports this module.
+
+        return replay(handle)
     if "NETSPLIT_MODULES" not in os.environ:
         sys.exit(f"Start this program through netsplit: netsplit run SCENARIO --program 'python3 {sys.argv[0]}'")
     _write(declaration)
@@ -224,8 +232,8 @@ class _Life:
             if entry["type"] in ("list", "map"):
                 self.collections.add(name)
             setattr(node, name, value)
-            self.fields[name] = _plain(value)
-        node.me, node.nodes, node.saved, node.suspected = start["me"], start["nodes"], _Saved(_unpack(self.durable)), set()
+            self.fields[name] = plain(value)
+        node.me, node.nodes, node.saved, node.suspected = start["me"], start["nodes"], _Saved(unpack(self.durable)), set()
         node.others = [name for name in node.nodes if name != node.me]
 
     def handle(self, event: Json) -> None:
@@ -235,7 +243,7 @@ class _Life:
         random.seed(self.seed)
         name, known = event.get("name", "").replace("-", "_"), len(vars(node))
         if on == "message":
-            getattr(node, "on_" + name)(event["from"], **_unpack(event["body"]))
+            getattr(node, "on_" + name)(event["from"], **unpack(event["body"]))
         elif on == "timer":
             getattr(node, "timer_" + name)(*([] if event["about"] is None else [event["about"]]))
         elif on == "command":
@@ -255,7 +263,7 @@ class _Life:
         for name, before in self.fields.items():
             if (value := getattr(node, name)) == before:
                 continue
-            if (value := json.loads(_encode_sorted(value)) if name in self.collections else _plain(value)) != before:
+            if (value := plain_collection(value) if name in self.collections else plain(value)) != before:
                 self.fields[name] = value
                 _effect("field", _hyphens(name), value)
 
@@ -322,42 +330,8 @@ def _underscore_keys(values: Json) -> Json:
     return {key.replace("-", "_"): value for key, value in values.items()}
 
 
-def _plain(value: object) -> object:
-    """Returns a copy of a field's value, as plain JSON."""
-    if isinstance(value, (set, frozenset)):
-        return sorted(value)
-    return json.loads(_encode(value)) if isinstance(value, (list, tuple, dict)) else value
-
-
-def _pack(value: Any) -> Any:
-    """Returns JSON from which _unpack restores tuples, sets and keys that are no strings."""
-    if value is None or isinstance(value, (str, float)):
-        return value
-    if isinstance(value, int):
-        return value if abs(value) < 2**63 else {"$int": str(value)}
-    if isinstance(value, list):
-        return [_pack(item) for item in value]
-    if isinstance(value, tuple):
-        return {"$tuple": _pack(list(value))}
-    if isinstance(value, (set, frozenset)):
-        return {"$set" if isinstance(value, set) else "$frozenset": _pack(sorted(value, key=repr))}
-    if not isinstance(value, dict):
-        raise TypeError(f"a {type(value).__name__} cannot be sent or saved; use numbers, strings, lists, tuples, sets and dicts")
-    if all(isinstance(key, str) and not key.startswith("$") for key in value):
-        return {key: _pack(item) for key, item in value.items()}
-    return {"$dict": [[_pack(key), _pack(item)] for key, item in value.items()]}
-
-
-_TAGS = {"$int": int, "$tuple": tuple, "$set": set, "$frozenset": frozenset, "$dict": dict}
-
-
-def _unpack(value: Any) -> Any:
-    if isinstance(value, list):
-        return [_unpack(item) for item in value]
-    if not isinstance(value, dict):
-        return value
-    tag = next(iter(value), "")
-    return _TAGS[tag](_unpack(value[tag])) if tag in _TAGS else {key: _unpack(item) for key, item in value.items()}
+def _pack(values: Json) -> Any:
+    return pack(values, _warn)
 
 
 def _handler_name(node: Node, prefix: str, name: str) -> str:
@@ -380,12 +354,12 @@ def _effect(*words: object) -> None:
     _Step.effects.append(words)
 
 
-_encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
-_encode_sorted = json.JSONEncoder(sort_keys=True, default=sorted, allow_nan=False).encode  # Equal values get equal texts.
+def _warn(text: str) -> None:
+    _write({"warning": text, "at": _place(_callers(sys._getframe()))})
 
 
 def _write(value: object) -> None:
-    _answers.write(_encode(value).encode() + b"\n")
+    _answers.write(encode(value).encode() + b"\n")
     _answers.flush()
 
 
@@ -411,7 +385,8 @@ def _error_text(error: BaseException) -> str:
     while trace is not None:
         frames.append((trace.tb_frame, trace.tb_lineno))
         trace = trace.tb_next
-    return f"{_place(reversed(frames))}: {type(error).__name__}: {error}"
+    text = _NO_DEBUGGER if type(error).__module__ == "bdb" else f"{type(error).__name__}: {error}"
+    return f"{_place(reversed(frames))}: {text}"
 
 
 def _watch(_signal: int, frame: FrameType | None) -> None:
@@ -439,12 +414,16 @@ class _Printer(io.StringIO):
 
 
 _answers: BinaryIO = io.BytesIO()  # netsplit_browser.py reads this one.
-if "NETSPLIT_MODULES" in os.environ and not _IS_BROWSER:
-    _events, _answers = open(os.dup(0), encoding="utf-8"), open(os.dup(1), "wb")
-    os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
-    os.dup2(2, 1)
-    sys.stdout = _Printer()
-    sys.excepthook = lambda _kind, error, _trace: print(_error_text(error), file=sys.stderr)
+if _IS_REPLAY:
     random.seed(0)
-    signal.signal(signal.SIGALRM, _watch)
-    signal.setitimer(signal.ITIMER_REAL, 1, 1)
+elif "NETSPLIT_MODULES" in os.environ:
+    random.seed(0)
+    sys.breakpointhook = lambda *_words, **_keys: _warn(_NO_DEBUGGER)
+    if not _IS_BROWSER:
+        _events, _answers = open(os.dup(0), encoding="utf-8"), open(os.dup(1), "wb")
+        os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+        os.dup2(2, 1)
+        sys.stdout = _Printer()
+        sys.excepthook = lambda _kind, error, _trace: print(_error_text(error), file=sys.stderr)
+        signal.signal(signal.SIGALRM, _watch)
+        signal.setitimer(signal.ITIMER_REAL, 1, 1)

@@ -14,7 +14,7 @@ class Process:
     """Stands in for a child process. gui/web/python_process.cpp calls it."""
 
     def __init__(self, command: str) -> None:
-        for name in "netsplit", "netsplit_check":
+        for name in "netsplit", "netsplit_check", "netsplit_values":
             sys.modules.pop(name, None)
         self.module: Any = importlib.import_module("netsplit")
         sys.stdout = self.printer = self.module._Printer()

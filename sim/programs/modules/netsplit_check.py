@@ -4,11 +4,17 @@ from __future__ import annotations
 
 import functools
 from types import SimpleNamespace as State
-from typing import Optional
+from typing import NamedTuple, Optional
 
 from netsplit import Json, Text, _effect, _hyphen_keys, _hyphens, _live, _serve, _underscore_keys
 
 Objection = Optional[Text]  # None: the rule holds
+
+
+class Message(NamedTuple):
+    peer: str  # the sender of a received message, or the receiver of a sent one
+    name: str
+    body: Json
 
 
 class Check:
@@ -16,6 +22,7 @@ class Check:
 
     protocol: str
     fields: dict[str, str] = {}
+    sees_messages = False  # True: each message that a node receives or sends is a change too.
 
     nodes: list[State]  # Each has the fields, and its name in `me`.
     before: State
@@ -24,6 +31,8 @@ class Check:
     has_started: bool
     command: str | None
     arguments: Json
+    received: Message | None
+    sent: list[Message]
 
     def start(self) -> None:
         """Called once, before the first change."""
@@ -41,7 +50,13 @@ def run(kind: type[Check]) -> None:
     rules = [name[len("check_") :] for name in dir(kind) if name.startswith("check_")]
     declared: Json = {"netsplit": 1, "kind": "check", "name": "check-" + kind.protocol[:34], "protocol": kind.protocol}
     declared.update(fields=_hyphen_keys(kind.fields), rules=[_hyphens(rule) for rule in rules])
+    if kind.sees_messages:
+        declared["sees-messages"] = True
     _serve(declared, functools.partial(_live, functools.partial(_Follower, kind, rules)))
+
+
+def _message(peer: str, name: str, body: Json) -> Message:
+    return Message(peer, name.replace("-", "_"), body)
 
 
 class _Follower:
@@ -61,6 +76,9 @@ class _Follower:
         fields = {**vars(check.before), **(self.defaults if check.has_started else {}), **_underscore_keys(event["fields"])}
         check.after = check.nodes[place] = State(**fields)
         check.now, check.command, check.arguments = event["now"], event.get("command"), _underscore_keys(event.get("body", {}))
+        if check.sees_messages:
+            check.received = _message(*event["received"]) if "received" in event else None
+            check.sent = [_message(*one) for one in event.get("sent", ())]
         check.update()
         for rule, earlier in self.objections.items():
             objection = getattr(self.check, "check_" + rule)()

@@ -1,0 +1,84 @@
+"""Repeats one node's events of a lab's failing run in a plain process. `netsplit lab --debug` starts it."""
+
+from __future__ import annotations
+
+import json
+import os
+import pdb
+import sys
+import traceback
+from bdb import BdbQuit
+from types import FrameType
+from typing import Any, Callable
+
+from netsplit import Json, _is_own_file, _Step
+from netsplit_values import unpack
+
+_EDITORS = "pydevd", "debugpy"  # the debuggers of PyCharm and VS Code
+_LONGEST_LINE = 300
+
+
+class _Debugger(pdb.Pdb):
+    """Steps through the user's files only."""
+
+    def stop_here(self, frame: FrameType) -> bool:
+        return _is_own_file(frame.f_code.co_filename) and super().stop_here(frame)
+
+
+def replay(handle: Callable[[Json], None]) -> None:
+    """Prints each event with its effects, and stops in pdb before the last one."""
+    with open(os.environ["NETSPLIT_REPLAY"], encoding="utf-8-sig") as file:
+        lines = [json.loads(line) for line in file if line.strip()]
+    node = os.environ.get("NETSPLIT_NODE") or lines[0]["node"]
+    events = [line for line in lines[1:] if line["node"] == node]
+    has_debugger = sys.gettrace() is not None or any(name in sys.modules for name in _EDITORS)
+    for line in events:
+        event = {**line["event"], "id": 1}
+        _show(f"{line['time']:>9}  {_heading(node, event)}")
+        _Step.effects = []
+        if line is events[-1]:
+            print(f"This is the last event of node {node}. It has self.now == {event['now']}.")
+        if has_debugger:
+            handle(event)
+        elif not _handle_in_pdb(handle, event, stops=line is events[-1]):
+            return
+        for effect in _Step.effects:
+            if text := _effect_text(*effect):
+                _show(" " * 14 + text)
+
+
+def _handle_in_pdb(handle: Callable[[Json], None], event: Json, stops: bool) -> bool:
+    """Returns False if the handler has raised an exception, or if the user has quit."""
+    try:
+        if stops:
+            _Debugger().runcall(handle, event)
+        else:
+            handle(event)
+    except BdbQuit:
+        return False
+    except Exception as error:
+        traceback.print_exception(type(error), error, None)
+        pdb.post_mortem(error.__traceback__)
+        return False
+    return True
+
+
+def _heading(node: str, event: Json) -> str:
+    name = event.get("name", event.get("peer", ""))
+    if event["on"] == "message":
+        return f"{event['from']} -> {node}: {_call_text(name, event['body'])}"
+    return f"{node}: {event['on']} {_call_text(name, event['body']) if 'body' in event else name}".rstrip()
+
+
+def _effect_text(verb: object, *words: Any) -> str:
+    if verb == "send":
+        return f"sends {_call_text(words[1], words[2])} -> {words[0]}"
+    return f"{words[0]} = {words[1]!r}" if verb == "field" else ""
+
+
+def _call_text(name: str, body: Json) -> str:
+    return f"{name}({', '.join(f'{key}={value!r}' for key, value in unpack(body).items())})"
+
+
+def _show(line: str) -> None:
+    print(line if len(line) <= _LONGEST_LINE else line[:_LONGEST_LINE] + "...")
