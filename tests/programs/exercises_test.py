@@ -18,7 +18,7 @@ class MyStrategy(Strategy):
     name = "my-strategy"
     role = param("text", "", "only members with this role count")
     def decide(self, view):
-        counted = [m for m in view.members if self.role in m.roles]
+        counted = [m for m in view.members if not self.role or self.role in m.roles]
         lead = sum(1 if m.reachable else -1 for m in counted)
         tie = max(counted, key=lambda m: m.age).reachable
         return ("down-unreachable" if lead > 0 or lead == 0 and tie else "down-reachable"), "my rule"
@@ -58,7 +58,8 @@ class Exercises(unittest.TestCase):
             (oldest, "counted[0]", "oldest"),
             (oldest, "counted[-1]", "oldest"),
             ("max(", "min(", "oldest"),
-            (" if self.role in m.roles", "", "by-role"),
+            (" if not self.role or self.role in m.roles", "", "by-role"),
+            ("not self.role or self.role in m.roles]", "self.role in m.roles] or view.members[:1]", "majority"),
         ]
         self.check("strategy", STRATEGY, mistakes)
 
@@ -71,6 +72,15 @@ class Exercises(unittest.TestCase):
             ("self.suspects.add(peer)", "pass", "complete"),
             ("self.suspects.remove(peer)", "pass", "forgiving"),
             ('    self.mark("restore"', 'self.mark("restore"', "marked"),
+            ('self.after(self.timeout, "silence", peer)\n        if', 'self.after("2s", "silence", peer)\n        if', "patient"),
+            (
+                'self.after(self.timeout, "silence", peer)\n        if',
+                'self.after("3s", "silence", peer)\n        if',
+                "configured",
+            ),
+            ("self.suspects.add(peer)", "self.suspects = {peer}", "again"),
+            ("self.suspects.remove(peer)", "self.suspects.remove(peer); self.timer_silence = lambda peer: None", "again"),
+            ("self.suspects.remove(peer)", "self.suspects.clear()", "one-by-one"),
         ]
         self.check("heartbeat", solution, mistakes)
 
@@ -82,6 +92,9 @@ class Exercises(unittest.TestCase):
             ("if first:", "if False:", "push"),
             ("at == len(self.log[author])", "at < 2", "once"),
             ("self.save(log=self.log)", "pass", "durable"),
+            ("self.save(log=self.log)", "self.save(log={**self.log, **dict.fromkeys(self.others, [])})", "kept"),
+            ("in self.log.items() for at", "in self.log.items() if author == self.me for at", "relay"),
+            ("if first:", "if first or random.random() < 0.8:", "ends"),
         ]
         self.check("tsae", (EXERCISES / "tsae_solution.py").read_text(), mistakes)
 
