@@ -12,10 +12,9 @@ namespace netsplit {
 namespace {
 
 /// Sends the data of the run page. The feedback is complete without it, so an error only leaves it out.
-void post_failing_run(const std::string& program, const std::string& scenario) try {
+void post_failing_run(const std::string& program, const std::string& scenario, const std::string& check) try {
   gui::Draft draft("lab.json", json_or_text(scenario), {});
-  draft.use_programs(programs::start_programs(
-      labs::commands_of(labs::read_lab("lab.json"), programs::command_for(program)), {}));
+  draft.use_programs(programs::start_programs(labs::commands_of(programs::command_for(program), check), {}));
   Problems problems;
   const auto blueprint = draft.blueprint(problems);
   if (!blueprint) throw BadInput(std::move(problems));
@@ -40,7 +39,8 @@ Json attempt_lab(const std::string& program, std::uint64_t seed, Language langua
   if (!attempt.feedback) return answer;
   for (const UserText& sentence : attempt.feedback->verdict) answer["verdict"].push(sentence.in(language));
   // After an error of the program, there is neither a diagram nor a run.
-  if (!attempt.feedback->diagram.empty()) answer.add("scenario", attempt.feedback->scenario);
+  if (!attempt.feedback->diagram.empty())
+    answer.add("scenario", attempt.feedback->scenario).add("check", attempt.feedback->check);
   return answer.add("events", attempt.feedback->events)
       .add("allEvents", attempt.feedback->all_events)
       .add("diagram", attempt.feedback->diagram);
@@ -62,5 +62,6 @@ extern "C" EMSCRIPTEN_KEEPALIVE void netsplit_lab(unsigned seed, bool is_spanish
   using namespace netsplit;
   const Json answer = attempt_lab("program.py", seed, is_spanish ? Language::spanish : Language::english);
   post_to_page(to_json_text(answer).c_str());
-  if (const Json* const scenario = answer.find("scenario")) post_failing_run("program.py", scenario->text());
+  if (const Json* const scenario = answer.find("scenario"))
+    post_failing_run("program.py", scenario->text(), answer.find("check")->text());
 }

@@ -42,12 +42,14 @@ Key::Student read_student(course::FileReader& reader, const Spot& spot) {
 }
 
 void add_lab(const labs::Lab& lab, Fingerprint& digest) {
-  digest.add(course::saved_text(lab.check, kLargestFile).value_or(""));
-  for (const labs::Stage& stage : lab.stages) {
-    const labs::Stage::Storm storm = stage.storm.value_or(labs::Stage::Storm{});
-    digest.add(fmt::format("{} {} {} {} {} {}", stage.name, stage.points, stage.runs, storm.until.count(),
-                           storm.scale.count(), to_json_text(stage.tree)));
-  }
+  for (const std::string& check : lab.checks())
+    digest.add(course::saved_text(check, kLargestFile).value_or(""));
+  for (const labs::Stage& stage : lab.stages)
+    for (const labs::Stage* const part : stage.parts()) {
+      const labs::Stage::Storm storm = part->storm.value_or(labs::Stage::Storm{});
+      digest.add(fmt::format("{} {} {} {} {} {}", part->name, part->points, part->runs, storm.until.count(),
+                             storm.scale.count(), to_json_text(part->tree)));
+    }
 }
 
 }  // namespace

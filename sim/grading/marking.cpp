@@ -1,7 +1,6 @@
 #include "sim/grading/marking.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <set>
 
 #include "sim/base/say.hpp"
@@ -9,6 +8,8 @@
 #include "sim/course/puzzle.hpp"
 #include "sim/course/quiz.hpp"
 #include "sim/grading/assign.hpp"
+#include "sim/grading/corrections.hpp"
+#include "sim/grading/packed_marks.hpp"
 #include "sim/grading/predictions.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/words/words.hpp"
@@ -38,8 +39,6 @@ constexpr Text kExerciseChanged{
     "el ejercicio o netsplit ha cambiado desde que se creó la tarea; cuentan las ejecuciones de hoy"};
 
 using SheetField = course::Handout::Field;
-/// Shares cross a pipe as whole numbers.
-constexpr double kShareUnits = 1e9;
 
 course::GivenAnswer answer_in(const course::Answers& answers, const SheetField& field) {
   auto found = std::ranges::find(answers, field.id, &course::GivenAnswer::question_id);
@@ -159,27 +158,6 @@ std::vector<Marks::Item> exercise_items(const course::Lesson& lesson) {
   return items;
 }
 
-Json packed_marks(const std::vector<Mark>& marks) {
-  Json all = Json::array();
-  for (const Mark& mark : marks)
-    all.push(Json::array({Json(static_cast<std::int64_t>(std::llround(mark.share * kShareUnits))),
-                          packed(mark.reason), Json(static_cast<std::int64_t>(mark.state)),
-                          packed(mark.remark), Json(mark.run), mark.feedback}));
-  return all;
-}
-
-Mark unpacked_mark(const Json& result, std::size_t part) {
-  if (const Json* error = result.find("error"))
-    return {0, unpacked(*error), Mark::State::unmarked, unpacked(*error)};
-  const std::vector<Json>& mark = result.items()[part].items();
-  return {static_cast<double>(mark[0].integer()) / kShareUnits,
-          unpacked(mark[1]),
-          static_cast<Mark::State>(mark[2].integer()),
-          unpacked(mark[3]),
-          mark[4].text(),
-          mark[5]};
-}
-
 void check_interpreters(const Key& key, const course::Course& course, const Submissions& submissions,
                         const ProgramRules& rules) {
   std::set<std::string> extensions;
@@ -203,9 +181,12 @@ void add_item(Marks& marks, const Marks::Item& item, const std::function<Mark(st
 
 }  // namespace
 
+bool Marks::Student::has_total() const {
+  return std::ranges::count(marks, Mark::State::unmarked, &Mark::state) == 0;
+}
+
 bool Marks::Student::has_grade() const {
-  return std::ranges::count(marks, Mark::State::unmarked, &Mark::state) == 0 &&
-         std::ranges::count(marks, Mark::State::marked, &Mark::state) != 0;
+  return has_total() && std::ranges::count(marks, Mark::State::marked, &Mark::state) != 0;
 }
 
 double Marks::most_points() const {
@@ -257,7 +238,9 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
       });
     }
     if (assigned.digest.empty()) continue;
-    if (has_changed[position]) marks.remarks.push_back(say(kInLesson, lesson.number, kExerciseChanged));
+    if (has_changed[position])
+      marks.remarks.push_back(say(kInLesson, lesson.number,
+                                  joined(say(kExerciseChanged), ". ", correction_of(lesson, assigned))));
     const std::vector<Marks::Item> items = exercise_items(lesson);
     for (std::size_t part = 0; part < items.size(); ++part)
       add_item(marks, items[part],

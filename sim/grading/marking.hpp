@@ -40,12 +40,16 @@ struct Marks {
 
     /// The student has handed something in, and all of it is marked.
     bool has_grade() const;
+    /// False if some work is not marked. `points` is then no total.
+    bool has_total() const;
   };
   std::string name;
   std::vector<Item> items{};
   std::vector<Student> students{};
   /// Those that concern no single student.
   std::vector<UserText> remarks{};
+  /// The items are the stages of one lab, and Item::lesson is the number of a stage.
+  bool is_lab = false;
 
   double most_points() const;
 };
@@ -59,14 +63,14 @@ struct ProgramRules {
   std::function<double()> clock{};
   /// The language of feedback.
   Language language = Language::english;
+  /// Without the sandbox, root runs a program as the user nobody.
+  bool drops_root = false;
 };
 
 /// Marks all students, or only the one at that position. Throws BadInput if the course no longer fits, or if
 /// no program can start.
 Marks mark_class(const Key& key, const course::Course& course, const Submissions& submissions,
                  const ProgramRules& rules, const Crew& crew, std::optional<std::size_t> only = {});
-
-// program_marks.cpp
 
 /// Starts a shipped program with that extension. Throws BadInput if it fails, because no student is to blame
 /// for that.

@@ -19,8 +19,8 @@ constexpr Text kStrayFile{
     "{} names no student of this assignment. To count it, move it to the top folder, and give it the student's full name",
     "{} no identifica a ningún estudiante de esta tarea. Para que cuente, llévelo a la carpeta principal y póngale el nombre completo del estudiante"};
 constexpr Text kLooseProgram{
-    "{} does not count. The student must choose the program in the sheet, and hand in the CSV file",
-    "{} no cuenta. El estudiante debe elegir el programa en su hoja y entregar el archivo CSV"};
+    "{} does not count. The student must choose the program in the sheet, and hand in the CSV file. To mark plain programs, use --lab",
+    "{} no cuenta. El estudiante debe elegir el programa en su hoja y entregar el archivo CSV. Para calificar programas sueltos, use --lab"};
 constexpr Text kSheetReturned{"{} has no answers. They are in the CSV file that the student saves",
                               "{} no contiene respuestas. Están en el archivo CSV que guarda el estudiante"};
 constexpr Text kEmptyFile{"{} is empty", "{} está vacío"};

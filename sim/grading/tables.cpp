@@ -17,6 +17,12 @@ namespace {
 constexpr Text kTalkAbout{
     "Talk about lesson {0} ({1}): {2} of {3} got full points.",
     "Repase en clase la lección {0} ({1}): {2} de {3} {2:obtuvo|obtuvieron} todos los puntos."};
+constexpr Text kWeakestStage{
+    "Talk about stage {0} ({1}): {2} {2:program fails|programs fail} there.",
+    "Repase en clase la fase {0} ({1}): en ella {2:falla|fallan} {2} {2:programa|programas}."};
+constexpr Text kNoTotal{"{0} {1}: no total, because some work is not marked",
+                        "{0} {1}: sin total, porque hay trabajo sin calificar"};
+constexpr Text kStageLine{"Stage {0}, {1} ({2} of {3}): {4}", "Fase {0}, {1} ({2} de {3}): {4}"};
 constexpr Text kStudentRemark{"student {0}, {1}: {2}", "estudiante {0}, {1}: {2}"};
 constexpr Text kStudentTotal{"{0} {1}: {2} of {3} points", "{0} {1}: {2} de {3} puntos"};
 constexpr Text kItemLine{"Lesson {0}, {1} ({2} of {3}): {4}", "Lección {0}, {1} ({2} de {3}): {4}"};
@@ -66,11 +72,16 @@ UserText points_text(double points) {
   return text;
 }
 
+UserText item_points(const Mark& mark, const Marks::Item& item) {
+  return mark.state == Mark::State::unmarked ? both("?") : points_text(mark.share * item.points);
+}
+
 Ranking ranking_of(const Marks& marks) {
   Ranking ranking;
   for (const Marks::Student& student : marks.students) ranking.push_back(&student);
-  std::stable_sort(ranking.begin(), ranking.end(),
-                   [](const auto* a, const auto* b) { return a->points > b->points; });
+  std::stable_sort(ranking.begin(), ranking.end(), [](const auto* a, const auto* b) {
+    return std::pair(a->has_total(), a->points) > std::pair(b->has_total(), b->points);
+  });
   return ranking;
 }
 
@@ -79,7 +90,23 @@ std::ptrdiff_t full_in(const Marks& marks, std::size_t item) {
                                [&](const Marks::Student& student) { return student.marks[item].share >= 1; });
 }
 
+/// The students whose first failed stage is this item.
+std::ptrdiff_t stopped_in(const Marks& marks, std::size_t item) {
+  return std::ranges::count_if(marks.students, [&](const Marks::Student& student) {
+    return student.has_total() && student.marks[item].share < 1 &&
+           (item == 0 || student.marks[item - 1].share >= 1);
+  });
+}
+
+std::optional<std::size_t> weakest_stage(const Marks& marks) {
+  std::optional<std::size_t> weakest;
+  for (std::size_t item = 0; item < marks.items.size(); ++item)
+    if (stopped_in(marks, item) > (weakest ? stopped_in(marks, *weakest) : 0)) weakest = item;
+  return weakest;
+}
+
 std::optional<std::size_t> weakest_item(const Marks& marks) {
+  if (marks.is_lab) return weakest_stage(marks);
   std::optional<std::size_t> weakest;
   for (std::size_t item = 0; item < marks.items.size(); ++item) {
     const auto has_erred = [&](const Marks::Student& student) {
@@ -96,13 +123,17 @@ std::string item_label(const Marks::Item& item, Language language) {
   return fmt::format("{} {}", item.lesson, item.title.in(language));
 }
 
+std::string rounded_total(const Marks::Student& student) {
+  return student.has_total() ? fmt::to_string(std::llround(student.points)) : "?";
+}
+
 /// Writes each number downwards in its column.
-std::string vertical_numbers(const std::string& label, const std::vector<std::int64_t>& numbers) {
-  const std::size_t digits = fmt::to_string(*std::ranges::max_element(numbers)).size();
+std::string vertical_numbers(const std::string& label, const std::vector<std::string>& numbers) {
+  const std::size_t digits = std::ranges::max(numbers, {}, &std::string::size).size();
   std::string text;
   for (std::size_t digit = 0; digit < digits; ++digit) {
     text += pad_right(digit == 0 ? "   " + label : "", kLabelWidth);
-    for (const std::int64_t number : numbers) text += pad_left(fmt::to_string(number), digits)[digit];
+    for (const std::string& number : numbers) text += pad_left(number, digits)[digit];
     text.erase(text.find_last_not_of(' ') + 1) += '\n';
   }
   return text;
@@ -119,15 +150,15 @@ std::string grid_block(const Marks& marks, std::span<const Marks::Student* const
     std::string cells;
     for (const Marks::Student* student : students)
       cells += is_ascii ? look_of(student->marks[item]).ascii : look_of(student->marks[item]).sign;
-    const std::string label =
-        (marks.items[item].lesson < 10 ? " " : "") + item_label(marks.items[item], language);
+    const std::string label = (marks.items[item].lesson < 10 ? " " : "") +
+                              cut_short(printable(item_label(marks.items[item], language)), kLabelWidth - 3);
     text += fmt::format("{}{} {:>6}{}\n", pad_right(label, kLabelWidth), pad_right(cells, width),
                         full_in(marks, item), weakest == item ? " !" : "");
   }
-  std::vector<std::int64_t> points, numbers;
+  std::vector<std::string> points, numbers;
   for (const Marks::Student* student : students) {
-    points.push_back(std::llround(student->points));
-    numbers.push_back(static_cast<std::int64_t>(student->number));
+    points.push_back(rounded_total(*student));
+    numbers.push_back(fmt::to_string(student->number));
   }
   return text + vertical_numbers(say(kPointsRow, points_text(marks.most_points())).in(language), points) +
          vertical_numbers(std::string(kStudentWord.in(language)), numbers);
@@ -144,7 +175,7 @@ std::string grid_html(const Marks& marks, Language language) {
   const auto weakest = weakest_item(marks);
   for (std::size_t item = 0; item < marks.items.size(); ++item) {
     html += fmt::format("<tr class=\"{}\"><th>{}</th>", weakest == item ? "weakest" : "",
-                        item_label(marks.items[item], language));
+                        course::html_escaped(item_label(marks.items[item], language)));
     for (const Marks::Student* student : ranking) {
       const Mark& mark = student->marks[item];
       html += fmt::format(R"(<td><i role="img" class="{}" aria-label="{}" title="{}"></i></td>)",
@@ -154,8 +185,7 @@ std::string grid_html(const Marks& marks, Language language) {
     html += fmt::format("<td><b>{}</b></td></tr>\n", full_in(marks, item));
   }
   html += fmt::format("<tr><th>{}</th>", say(kPointsRow, points_text(marks.most_points())).in(language));
-  for (const Marks::Student* student : ranking)
-    html += fmt::format("<td>{}</td>", std::llround(student->points));
+  for (const Marks::Student* student : ranking) html += fmt::format("<td>{}</td>", rounded_total(*student));
   html += "<td></td></tr>\n</table></div>\n<p>";
   for (const CellLook& look : kCellLooks)
     html += fmt::format("<i class=\"{}\"></i> {} ", look.style, look.says.in(language));
@@ -181,9 +211,11 @@ std::vector<std::string> all_in(const std::vector<UserText>& texts, Language lan
 
 UserText headline(const Marks& marks) {
   const auto item = weakest_item(marks);
-  return item ? say(kTalkAbout, marks.items[*item].lesson, marks.items[*item].title, full_in(marks, *item),
-                    marks.students.size())
-              : UserText{};
+  if (!item) return {};
+  const Marks::Item& weakest = marks.items[*item];
+  return marks.is_lab
+             ? say(kWeakestStage, weakest.lesson, weakest.title, stopped_in(marks, *item))
+             : say(kTalkAbout, weakest.lesson, weakest.title, full_in(marks, *item), marks.students.size());
 }
 
 std::vector<UserText> remarks_of(const Marks& marks) {
@@ -195,6 +227,7 @@ std::vector<UserText> remarks_of(const Marks& marks) {
 }
 
 UserText total_of(const Marks& marks, const Marks::Student& student) {
+  if (!student.has_total()) return say(kNoTotal, student.number, student.person.name);
   return say(kStudentTotal, student.number, student.person.name, points_text(student.points),
              points_text(marks.most_points()));
 }
@@ -203,8 +236,9 @@ std::vector<std::string> reasons_of(const Marks& marks, const Marks::Student& st
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < marks.items.size(); ++i) {
     const Marks::Item& item = marks.items[i];
-    lines.push_back(say(kItemLine, item.lesson, item.title, points_text(student.marks[i].share * item.points),
-                        points_text(item.points), student.marks[i].reason)
+    lines.push_back(say(marks.is_lab ? kStageLine : kItemLine, item.lesson, item.title,
+                        item_points(student.marks[i], item), points_text(item.points),
+                        student.marks[i].reason)
                         .in(language));
   }
   return lines;
@@ -235,7 +269,7 @@ std::string marks_page(const Marks& marks, Language language, bool has_worksheet
                   language == Language::spanish ? "es" : "en", kMarksTitle.in(language),
                   course::html_escaped(marks.name), kMarksStyle,
                   has_worksheet ? fmt::format("<a href=\"moodle.csv\">{}</a>", kMoodleLink.in(language)) : "",
-                  kCsvLink.in(language), headline(marks).in(language));
+                  kCsvLink.in(language), course::html_escaped(headline(marks).in(language)));
   html += grid_html(marks, language) +
           list_html("look", say(kNeedsALook), all_in(remarks_of(marks), language), language);
   for (const Marks::Student& student : marks.students)
@@ -255,12 +289,10 @@ std::string marks_csv(const Marks& marks, Language language) {
   std::string text = course::kByteOrderMark + course::csv_line(head, language);
   for (const Marks::Student& student : marks.students) {
     course::Cells row{fmt::to_string(student.number), student.person.name,
-                      points_text(student.points).in(language),
+                      student.has_total() ? points_text(student.points).in(language) : "",
                       points_text(marks.most_points()).in(language)};
     for (std::size_t i = 0; i < marks.items.size(); ++i)
-      row.push_back(student.marks[i].state == Mark::State::unmarked
-                        ? "?"
-                        : points_text(student.marks[i].share * marks.items[i].points).in(language));
+      row.push_back(item_points(student.marks[i], marks.items[i]).in(language));
     for (const auto& lines : {all_in(student.remarks, language), reasons_of(marks, student, language)})
       row.push_back(fmt::format("{}", fmt::join(lines, " | ")));
     text += course::csv_line(row, language);

@@ -24,6 +24,10 @@ std::optional<double> decimal_in(const std::string& cell) {
   return parse_number<double>(text);
 }
 
+bool is_formula(const std::string& cell) {
+  return cell.find_first_of("=+-@\t\r") == 0 && !parse_number<double>(cell);
+}
+
 }  // namespace
 
 Worksheet::Worksheet(const std::string& file) {
@@ -36,6 +40,7 @@ Worksheet::Worksheet(const std::string& file) {
   grade_ = *grade;
   feedback_ = table.column({"feedback-comments", "comentarios-de-retroalimentacion"});
   status_ = table.column({"status", "estado"});
+  group_ = table.column({"group", "grupo"});
   for (std::size_t row = 1; row < rows_.size(); ++row) {
     const auto number = decimal_in(rows_[row][*maximum]);
     if (!number) throw BadInput(printable(file), say(kNoMaximum, row + 1), say(kWorksheetHint));
@@ -59,6 +64,14 @@ std::vector<std::optional<std::size_t>> Worksheet::rows_of(std::vector<Person> s
   return rows;
 }
 
+std::vector<std::size_t> Worksheet::members_of(const std::string& group) const {
+  std::vector<std::size_t> members;
+  for (std::size_t person = 0; group_ && person < people_.size(); ++person)
+    if (course::plain_name(rows_[person + 1][*group_]) == course::plain_name(group))
+      members.push_back(person);
+  return members;
+}
+
 std::string Worksheet::late_status(std::size_t person) const {
   // The worksheet has no column for it.
   constexpr std::string_view kLate[] = {"late", "tarde", "despues", "retraso"};
@@ -80,10 +93,12 @@ bool Worksheet::fill(std::size_t person, double share, const std::vector<std::st
 
 std::string Worksheet::text() const {
   std::string text = course::kByteOrderMark;
-  // Moodle's own cells stay as they are. Its "-" for a missing date must not get an apostrophe.
   for (const course::Cells& row : rows_)
     for (const std::string& cell : row) {
-      text += '"';
+      // Moodle reads only the identifier, the grade, its date and the comment. A missing date is "-".
+      const auto column = static_cast<std::size_t>(&cell - row.data());
+      const bool is_guarded = column != grade_ && column != feedback_ && cell != "-" && is_formula(cell);
+      text += is_guarded ? "\"'" : "\"";
       for (const char c : cell) text.append(c == '"' ? 2 : 1, c);
       text += &cell == &row.back() ? "\"\r\n" : "\",";
     }

@@ -28,7 +28,7 @@ set(NETSPLIT_ENGINE "${engine}" CACHE FILEPATH "What the preset web has built")
 install(FILES "${NETSPLIT_ENGINE}" DESTINATION "${shared}/netsplit" COMPONENT program OPTIONAL)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios" DESTINATION "${shared}/netsplit" COMPONENT program)
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/courses" "${PROJECT_SOURCE_DIR}/docs/examples" DESTINATION "${shared}/netsplit/docs" COMPONENT program)
-foreach(folder modules templates exercises labs)
+foreach(folder modules templates exercises labs gradescope)
   install(DIRECTORY "${PROJECT_SOURCE_DIR}/sim/programs/${folder}" DESTINATION "${shared}/netsplit/sim/programs" COMPONENT program
           PATTERN __pycache__ EXCLUDE)
 endforeach()

@@ -1,6 +1,7 @@
 #include "sim/labs/attempt.hpp"
 
 #include <algorithm>
+#include <map>
 
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
@@ -38,8 +39,8 @@ bool is_failure(const hunt::Outcome& outcome) {
   return outcome.broken() || outcome.kind == Ending::check_failed || outcome.kind == Ending::too_long;
 }
 
-hunt::Trials trials_of(const Lab& lab, const Stage& stage, const Registry& registry) {
-  hunt::Trials trials(stage.file, registry, {lab.most_events});
+hunt::Trials trials_of(const Stage& part, const Registry& registry) {
+  hunt::Trials trials(part.file, registry, {part.most_events});
   trials.allow_idle_faults();
   trials.hunt_for(is_failure);
   return trials;
@@ -63,39 +64,42 @@ hunt::Quarry quarry_of(const Lab& lab, const Stage& stage, const Registry& regis
           .bounds = {.latest = until, .settle = length}};
 }
 
-class StageRun {
+/// Makes the runs of a stage's own scenario, or of one of its cases.
+class PartRun {
  public:
-  StageRun(const Lab& lab, std::size_t position, hunt::Quarry quarry, const Registry& registry,
-           const AttemptOptions& options)
-      : stage_(lab.stages[position]),
-        position_(position),
+  /// `before` has the position of the stage, and the runs of its earlier parts.
+  PartRun(const Lab& lab, const Stage& part, StageResult before, const Registry& registry,
+          const AttemptOptions& options)
+      : stage_(part),
+        before_(before),
         options_(options),
-        quarry_(std::move(quarry)),
-        trials_(trials_of(lab, stage_, registry)) {
+        quarry_(quarry_of(lab, part, registry)),
+        trials_(trials_of(part, registry)) {
     if (stage_.storm) storm_.emplace(quarry_, trials_, hunt::StormOptions{.scale = stage_.storm->scale});
   }
 
-  /// Nothing if the stage passes.
-  std::optional<hunt::Candidate> failing_run() {
-    const hunt::Search search = hunt::search(
-        [this](std::uint64_t number) { return std::optional(candidate(number)); }, trials_,
-        {1, stage_.runs, options_.jobs,
-         [this](const hunt::Tally& tally) { return tell(Progress::Phase::running, tally.runs); }});
-    if (search.found) {
-      tell(Progress::Phase::failed, *search.found);
-      return options_.reduces ? reduced(candidate(*search.found)) : candidate(*search.found);
-    }
+  /// The number of the first run that fails. Nothing if the part passes.
+  std::optional<std::uint64_t> first_failure() const {
+    const hunt::Search search =
+        hunt::search([this](std::uint64_t number) { return std::optional(candidate(number)); }, trials_,
+                     {1, stage_.runs, options_.jobs, [this](const hunt::Tally& tally) {
+                        return tell(Progress::Phase::running, before_.runs + tally.runs);
+                      }});
+    if (search.found) return search.found;
     if (search.tally.held + search.tally.not_reached < stage_.runs)
       throw BadInput(printable(stage_.file), say(kRunsMissing, shown(stage_.name)));
     // An expectation that no run has tested earns nothing.
-    if (search.tally.held == 0) return tell(Progress::Phase::failed, 1), candidate(1);
-    tell(Progress::Phase::passed, stage_.runs);
-    return {};
+    return search.tally.held == 0 ? std::optional<std::uint64_t>(1) : std::nullopt;
+  }
+
+  /// The run to show for the result of first_failure().
+  hunt::Candidate failing_run(std::uint64_t number) {
+    return options_.reduces ? reduced(candidate(number)) : candidate(number);
   }
 
  private:
   bool tell(Progress::Phase phase, std::uint64_t runs) const {
-    options_.tell({position_, phase, runs});
+    options_.tell({before_.stage, phase, runs});
     return true;
   }
 
@@ -127,7 +131,7 @@ class StageRun {
   }
 
   const Stage& stage_;
-  std::size_t position_;
+  StageResult before_;
   const AttemptOptions& options_;
   hunt::Quarry quarry_;
   hunt::Trials trials_;
@@ -135,14 +139,34 @@ class StageRun {
 };
 
 /// Starts the programs again, because only the first play of a run prints.
-Feedback shown_run(const Lab& lab, const Stage& stage, hunt::Candidate run, const AttemptOptions& options) {
-  std::vector<UserText> prints;
+Feedback shown_run(const Stage& part, hunt::Candidate run, const AttemptOptions& options) {
+  ProgramOutput output;
   const Registry registry = registry_with(
-      programs::start_programs(commands_of(lab, options.program),
-                               {[&](programs::Remark, const UserText& text) { prints.push_back(text); }}));
-  Feedback feedback = feedback_on(trials_of(lab, stage, registry).blueprint(run), prints, options.language);
+      programs::start_programs(commands_of(options.program, part.check), output.load_options()));
+  Feedback feedback = feedback_on(trials_of(part, registry).blueprint(run), output, options.language);
   feedback.scenario = to_pretty_json(run.tree.add("seed", run.seed)) + "\n";
+  feedback.check = part.check;
   return feedback;
+}
+
+/// The running programs, by the file of their check.
+using Registries = std::map<std::string, Registry>;
+
+/// Sets the status and the runs of `result`. Returns nothing if the stage passes.
+std::optional<Feedback> run_stage(const Lab& lab, StageResult& result, const Registries& registries,
+                                  const AttemptOptions& options) {
+  for (const Stage* const part : lab.stages[result.stage].parts()) {
+    PartRun runs(lab, *part, result, registries.at(part->check), options);
+    const auto failure = runs.first_failure();
+    result.runs += failure.value_or(part->runs);
+    if (!failure) continue;
+    result.status = StageResult::Status::failed;
+    options.tell({result.stage, Progress::Phase::failed, result.runs});
+    return shown_run(*part, runs.failing_run(*failure), options);
+  }
+  result.status = StageResult::Status::passed;
+  options.tell({result.stage, Progress::Phase::passed, result.runs});
+  return {};
 }
 
 }  // namespace
@@ -150,36 +174,35 @@ Feedback shown_run(const Lab& lab, const Stage& stage, hunt::Candidate run, cons
 UserText line_of(const Progress& progress, const Lab& lab) {
   const Stage& stage = lab.stages[progress.stage];
   return say(kPhaseLines[static_cast<std::size_t>(progress.phase)], progress.stage + 1, stage.title,
-             progress.runs, stage.runs);
+             progress.runs, stage.all_runs());
 }
 
-std::vector<std::string> commands_of(const Lab& lab, const std::string& program) {
-  if (lab.check.empty()) return {program};
-  return {program, programs::command_for(lab.check)};
+std::vector<std::string> commands_of(const std::string& program, const std::string& check) {
+  if (check.empty()) return {program};
+  return {program, programs::command_for(check)};
 }
 
 Attempt attempt(const Lab& lab, const AttemptOptions& options) {
-  const Registry registry = registry_with(programs::start_programs(commands_of(lab, options.program), {}));
-  // A mistake in any stage is reported before the first run.
-  std::vector<hunt::Quarry> quarries;
-  quarries.reserve(lab.stages.size());
-  for (const Stage& stage : lab.stages) quarries.push_back(quarry_of(lab, stage, registry));
   Attempt result;
-  std::size_t passed = 0;
-  for (std::size_t position = 0; position < lab.stages.size(); ++position) {
-    if (options.only_stage.value_or(position) != position) continue;
-    const Stage& stage = lab.stages[position];
-    result.most_points += stage.points;
-    if (result.feedback) continue;
-    if (const auto run =
-            StageRun(lab, position, std::move(quarries[position]), registry, options).failing_run()) {
-      result.feedback = shown_run(lab, stage, *run, options);
-    } else {
-      result.points += stage.points;
-      ++passed;
+  for (std::size_t position = 0; position < lab.stages.size(); ++position)
+    if (options.only_stage.value_or(position) == position) result.stages.push_back({position});
+  Registries registries;
+  // A mistake in any stage is reported before the first run.
+  for (const StageResult& one : result.stages)
+    for (const Stage* const part : lab.stages[one.stage].parts()) {
+      if (!registries.contains(part->check))
+        registries.emplace(part->check, registry_with(programs::start_programs(
+                                            commands_of(options.program, part->check), {})));
+      quarry_of(lab, *part, registries.at(part->check));
     }
+  for (StageResult& one : result.stages) {
+    if (!result.feedback) result.feedback = run_stage(lab, one, registries, options);
+    result.most_points += lab.stages[one.stage].points;
+    if (!result.feedback) result.points += lab.stages[one.stage].points;
   }
-  result.score = say(kScore, passed, options.only_stage ? 1 : lab.stages.size());
+  result.score =
+      say(kScore, std::ranges::count(result.stages, StageResult::Status::passed, &StageResult::status),
+          result.stages.size());
   return result;
 }
 

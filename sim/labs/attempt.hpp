@@ -12,7 +12,8 @@ struct Progress {
   enum class Phase : std::uint8_t { running, passed, failed, reducing };
   std::size_t stage = 0;
   Phase phase = Phase::running;
-  /// The runs that were made in this phase. For `failed`, the number of the failing run.
+  /// The runs of the stage so far, or the tries of the reduction. For `failed`, the number of the failing
+  /// run.
   std::uint64_t runs = 0;
 };
 
@@ -32,6 +33,15 @@ struct AttemptOptions {
   std::function<void(const Progress&)> tell = [](const Progress&) {};
 };
 
+struct StageResult {
+  enum class Status : std::uint8_t { passed, failed, not_run };
+  /// Its position in the lab.
+  std::size_t stage = 0;
+  Status status = Status::not_run;
+  /// The runs that were made. If the stage has failed, the last of them did.
+  std::uint64_t runs = 0;
+};
+
 struct Attempt {
   /// Those of the stages before the first failure, and of all stages that were to run.
   std::int64_t points = 0, most_points = 0;
@@ -39,12 +49,15 @@ struct Attempt {
   std::optional<Feedback> feedback{};
   /// "Passed 2 of 5 stages."
   UserText score{};
+  /// The stages that were to run. At most one has failed, exactly if there is feedback. The later ones did
+  /// not run.
+  std::vector<StageResult> stages{};
 };
 
-/// The commands that an attempt starts: the program and the lab's check.
-std::vector<std::string> commands_of(const Lab& lab, const std::string& program);
+/// The commands that a run starts: the program, and the check unless its file is empty.
+std::vector<std::string> commands_of(const std::string& program, const std::string& check);
 
-/// Runs the check with the user's rights, so the user must have agreed to that. Throws BadInput if a program
+/// Runs the checks with the user's rights, so the user must have agreed to that. Throws BadInput if a program
 /// cannot start, or does not fit the scenario. Requires a process without other threads.
 Attempt attempt(const Lab& lab, const AttemptOptions& options);
 

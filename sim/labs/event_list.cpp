@@ -1,9 +1,11 @@
 #include "sim/labs/event_list.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/programs/client_services.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/story/inspect.hpp"
@@ -31,7 +33,7 @@ constexpr Text kListOutcomes[] = {{"operation {} begins", "empieza la operación
 constexpr Duration kLate = std::chrono::milliseconds{50};
 constexpr std::size_t kLongestListed = 400;
 
-/// The modules wrap sets and tuples as {"$set": […]}.
+/// The modules wrap sets, tuples and records, as in {"$set": […]}.
 Json untagged(Json value) {
   if (value.is_object() && value.members().size() == 1 && value.members()[0].key.starts_with('$'))
     return untagged(value.members()[0].value);
@@ -40,6 +42,18 @@ Json untagged(Json value) {
   if (value.is_array())
     for (Json& item : value.items()) item = untagged(std::move(item));
   return value;
+}
+
+/// A program's declaration of the request that a shipped client sends. Unlike the client's own declaration,
+/// it shows the operation. Null for other records.
+const MessageInfo* request_to_program(const Record& record, const Blueprint& blueprint) {
+  const auto [port, message] = message_of(record, blueprint);
+  if (message == nullptr || message->content != nullptr || record.body == nullptr) return nullptr;
+  for (const programs::ClientService& service : programs::client_services())
+    if (const auto served = std::ranges::find(service.serves, port->name, &PortInfo::name);
+        served != service.serves.end())
+      return &served->messages[static_cast<std::size_t>(message - port->messages.data())];
+  return nullptr;
 }
 
 }  // namespace
@@ -60,8 +74,12 @@ std::string EventList::text_of(const Value& value) const {
 }
 
 std::string EventList::with_body(const Record& record) const {
+  std::vector<TraceField> fields = names_.fields(record);
+  if (const MessageInfo* const request = request_to_program(record, run_.blueprint()))
+    for (auto& [name, value] : request->content(record.body))
+      fields.push_back({std::move(name), std::move(value)});
   std::string body;
-  for (const TraceField& field : names_.fields(record))
+  for (const TraceField& field : fields)
     body += fmt::format("{}{}={}", body.empty() ? "" : ", ", field.name, text_of(field.value));
   return names_.subject(record) + (body.empty() ? "" : "(" + body + ")");
 }

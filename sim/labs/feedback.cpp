@@ -8,7 +8,6 @@
 #include "sim/causes/violating_operation.hpp"
 #include "sim/hunt/trial.hpp"
 #include "sim/labs/event_list.hpp"
-#include "sim/programs/load.hpp"
 #include "sim/report/report.hpp"
 #include "sim/sequence/sequence.hpp"
 #include "sim/words/words.hpp"
@@ -29,7 +28,7 @@ constexpr Text kEventFlood{
 constexpr Text kOtherRun{
     "The run passes when it is repeated. Look for global variables and for the real clock.",
     "Al repetirla, la ejecución no falla. Busque variables globales o usos del reloj real."};
-constexpr Text kTeachersHint{"Hint: {}", "Pista: {}"};
+constexpr Text kTeachersHint{"Hint: {}", "Pista: {}"}, kProgramWarning{"Warning: {}", "Aviso: {}"};
 constexpr Text kLeftOutEvents{"{0} {0:event|events} left out", "{0} {0:evento omitido|eventos omitidos}"};
 
 constexpr std::size_t kMainEvents = 30, kLastEvents = 4, kDrawnEvents = 14;
@@ -78,18 +77,21 @@ Failure judged_failure(const Simulation& run, Language language) {
   return {{say(kOtherRun)}};
 }
 
-Failure play_to_failure(Simulation& run, EventList& list, std::vector<UserText>& prints,
+/// `times` gets the time of each of the output's events.
+Failure play_to_failure(Simulation& run, EventList& list, ProgramOutput& output, std::vector<SimTime>& times,
                         Language language) try {
   for (bool goes_on = true; goes_on;) {
     goes_on = run.step() && !hunt::has_failed_early(run);
-    list.end_step(std::exchange(prints, {}));
+    list.end_step(std::exchange(output.prints, {}));
+    times.resize(output.events.size(), run.now());
   }
   if (run.state() == Simulation::State::out_of_events)
     return {{say(kEventFlood, time_of_event(run.now(), language), run.blueprint().limits.max_events)}};
   run.finish();
   return judged_failure(run, language);
 } catch (const CheckFailed& error) {
-  list.end_step(prints);
+  list.end_step(output.prints);
+  times.resize(output.events.size(), run.now());
   if (dynamic_cast<const programs::CheckCrashed*>(&error) != nullptr)
     return {.sentences = {say(kCheckError), error.says()}, .has_check_crashed = true};
   return {{say(kProgramError, time_of_event(run.now(), language), error.says())}};
@@ -139,16 +141,41 @@ std::string diagram_of(const Simulation& run, const std::vector<ListedEvent>& ev
   }
 }
 
+/// `times` has the times of the first of the events, in ascending order.
+void add_replay(const std::vector<ProgramOutput::Event>& events, const std::vector<SimTime>& times,
+                Language language, Feedback& feedback) {
+  if (times.empty()) return;
+  feedback.last_node = events[times.size() - 1].node;
+  feedback.replay = to_json_text(Json{{"replay", 1}, {"node", feedback.last_node}}) + "\n";
+  for (std::size_t e = 0; e < times.size(); ++e)
+    feedback.replay +=
+        fmt::format("{{\"node\":{},\"time\":\"{}\",\"event\":{}}}\n", json_quoted(events[e].node),
+                    time_of_event(times[e], language), events[e].line);
+}
+
 }  // namespace
 
-Feedback feedback_on(const std::shared_ptr<const Blueprint>& blueprint, std::vector<UserText>& prints,
+programs::LoadOptions ProgramOutput::load_options() {
+  return {
+      .tell =
+          [this](programs::Remark remark, const UserText& text) {
+            (remark == programs::Remark::warning ? warnings : prints).push_back(text);
+          },
+      .watch = [this](const std::string& node, const std::string& line) { events.push_back({node, line}); }};
+}
+
+Feedback feedback_on(const std::shared_ptr<const Blueprint>& blueprint, ProgramOutput& output,
                      Language language) {
   Simulation run(with_plain_names(blueprint));
   EventList list(run, language);
-  const Failure failure = play_to_failure(run, list, prints, language);
+  std::vector<SimTime> times;
+  const Failure failure = play_to_failure(run, list, output, times, language);
+  std::erase_if(times, [&](SimTime time) { return time > failure.until; });
   std::vector<ListedEvent> events = list.events();
   std::erase_if(events, [&](const ListedEvent& event) { return event.time > failure.until; });
   Feedback feedback{.verdict = failure.sentences, .has_check_crashed = failure.has_check_crashed};
+  for (const UserText& warning : output.warnings) feedback.verdict.push_back(say(kProgramWarning, warning));
+  add_replay(output.events, times, language, feedback);
   for (const ListedEvent& event : events) feedback.all_events += lines_of(event, language);
   std::size_t next = 0;
   for (const std::size_t e : main_events(events, kMainEvents)) {
@@ -164,8 +191,10 @@ Feedback feedback_on(const std::shared_ptr<const Blueprint>& blueprint, std::vec
 std::vector<std::pair<std::string, std::string>> files_of(const Feedback& feedback, Language language) {
   std::string text;
   for (const UserText& sentence : feedback.verdict) text += printable(sentence.in(language)) + "\n";
-  return {
-      {".txt", text + "\n" + feedback.all_events}, {".svg", feedback.diagram}, {".json", feedback.scenario}};
+  return {{".txt", text + "\n" + feedback.all_events},
+          {".svg", feedback.diagram},
+          {".json", feedback.scenario},
+          {kReplayEnding, feedback.replay}};
 }
 
 }  // namespace netsplit::labs

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/csv.hpp"
 #include "sim/course/reader.hpp"
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/programs/load.hpp"
+#include "sim/scenario/reader.hpp"
 
 namespace netsplit::labs {
 namespace {
@@ -26,15 +28,36 @@ constexpr Text kMeantToFail{"an expectation of a stage cannot have \"fails\"",
 constexpr Text kNameHelp{"a name in kebab-case", "un nombre en kebab-case"};
 constexpr Text kUntilHelp{"the time by which all faults end", "el instante en que terminan todos los fallos"};
 constexpr Text kScaleHelp{"the usual timeout of a solution", "el plazo de espera habitual de una solución"};
+constexpr Text kGrowingLimit{
+    "A run may have {0} events for each node and simulated second, and at least {1}. Each message and each timer that fires is one event, so a tick of 10 ms fits.",
+    "Una ejecución puede tener {0} eventos por nodo y segundo simulado, y como mínimo {1}. Cada mensaje y cada temporizador que vence es un evento, así que cabe un tic de 10 ms."};
+constexpr Text kFixedLimit{
+    "A run may have {0} events. Each message and each timer that fires is one event.",
+    "Una ejecución puede tener {0} eventos. Cada mensaje y cada temporizador que vence es un evento."};
+constexpr Text kLabLimits{
+    "{0}\n**Limits.** {1} A handler may compute for 5 s. When a teacher marks your program, it gets 1 GB of memory, and {2} s of processor time for each stage.\n",
+    "{0}\n**Límites.** {1} Un manejador puede calcular durante 5 s. Al calificarse, su programa dispone de 1 GB de memoria y de {2} s de procesador por fase.\n"};
 
 constexpr std::size_t kLargestLabFile = 1'000'000;
 constexpr std::int64_t kMostStageRuns = 100'000, kMostStagePoints = 1000, kMostRunEvents = 1'000'000;
+/// For each node and simulated second. Two timers of 10 ms fit, with the messages of a heartbeat.
+constexpr std::int64_t kEventsPerSecond = 250;
+constexpr std::int64_t kLeastRunEvents = 10'000;
 
 std::string text_beside(course::FileReader& reader, const Spot& spot, const std::string& name) {
   auto text = course::saved_text(reader.beside(name), kLargestLabFile);
   if (!text) return reader.error(spot, say(kNoLabFile, shown(name))), std::string();
   std::erase(*text, '\r');
   return *text;
+}
+
+/// The path of the object's check. Without one, it is `around`.
+std::string check_in(course::FileReader& reader, const ObjectReader& object, const std::string& around) {
+  const auto check = object.find("check");
+  if (!check) return around;
+  const std::string name = reader.word_at(object, "check");
+  text_beside(reader, *check, name);
+  return reader.beside(name);
 }
 
 std::string name_in(course::FileReader& reader, const ObjectReader& object) {
@@ -61,15 +84,16 @@ void select_expectations(course::FileReader& reader, const ObjectReader& object,
     if (one.find("fails") != nullptr) reader.error(object.spot(), say(kMeantToFail));
 }
 
-Json stage_tree(course::FileReader& reader, const ObjectReader& object, const course::Run& run,
-                Problems& problems) {
+/// `names` has the key "expect".
+Json stage_tree(course::FileReader& reader, const ObjectReader& object, const ObjectReader& names,
+                const course::Run& run, Problems& problems) {
   const auto root = run.path.empty() ? std::nullopt : read_json_file(run.path, problems);
   if (!root && !run.path.empty()) throw BadInput(problems);
   const auto effective = root ? apply(*root, run.path, run.overrides, problems) : std::nullopt;
   Json tree = effective ? effective->tree : Json::object();
   if (!tree["expect"].is_array() || tree["expect"].items().empty())
     return reader.error(object.spot(), say(kNoStageScenario)), Json();
-  select_expectations(reader, object, tree["expect"]);
+  select_expectations(reader, names, tree["expect"]);
   for (const char* key : {"params", "variants", "bookmarks", "sample", "seed"}) hunt::drop(tree, key);
   // The steps lose their lines, which an error would take for those of the scenario's file.
   reader.each(object, "timeline", [&](const Spot& step) {
@@ -77,6 +101,25 @@ Json stage_tree(course::FileReader& reader, const ObjectReader& object, const co
       timeline.push(json_or_text(to_json_text(step.json())));
   });
   return tree;
+}
+
+/// The default limit of a run. It needs no program, because it reads only the length and the names of the
+/// nodes.
+std::uint64_t growing_limit(const Json& tree) {
+  Json bare = Json::object();
+  for (const char* key : {"length", "nodes"})
+    if (const Json* const value = tree.find(key)) bare.add(key, *value);
+  if (bare["nodes"].is_object())
+    for (JsonMember& group : bare["nodes"].members())
+      if (group.value.is_object()) group.value.add("stack", Json::array());
+  // The stage reports these errors when it runs.
+  Problems ignored;
+  const auto scenario = read_despite_errors(bare, "", Registry(), {}, ignored);
+  if (!scenario) return kLeastRunEvents;
+  const std::int64_t seconds =
+      std::min(std::chrono::ceil<std::chrono::seconds>(scenario->length).count(), kMostRunEvents);
+  return static_cast<std::uint64_t>(
+      std::clamp(seconds * scenario->node_count() * kEventsPerSecond, kLeastRunEvents, kMostRunEvents));
 }
 
 Stage::Storm read_storm(course::FileReader& reader, const Spot& spot) {
@@ -90,34 +133,96 @@ Stage::Storm read_storm(course::FileReader& reader, const Spot& spot) {
   return {time_at("until"), time_at("scale")};
 }
 
-Stage read_stage(course::FileReader& reader, const Spot& spot, const course::Run& of_lab,
-                 Problems& problems) {
-  const KeyInfo keys[] = {{"name", KeyKind::any, kNameHelp, true},
-                          {"title"},
-                          {"points"},
-                          {"runs"},
-                          {"scenario"},
-                          {"variant"},
-                          {"set"},
-                          {"timeline"},
-                          {"expect"},
-                          {"storm"}};
-  const ObjectReader object(reader, spot, keys);
-  Stage stage{name_in(reader, object), reader.text_at(object, "title")};
-  if (stage.title.empty()) stage.title = {stage.name, stage.name};
-  if (const auto points = object.find("points"))
-    stage.points = reader.read_whole(*points, 0, kMostStagePoints).value_or(1);
-  if (const auto storm = object.find("storm")) stage.storm = read_storm(reader, *storm);
-  stage.runs = stage.storm ? 200 : 5;
-  if (const auto runs = object.find("runs"))
-    stage.runs = static_cast<std::uint64_t>(reader.read_whole(*runs, 1, kMostStageRuns).value_or(1));
-  const course::Run run = reader.read_run(object, of_lab);
-  stage.file = run.path;
-  stage.tree = stage_tree(reader, object, run, problems);
-  return stage;
+/// Reads the keys that a stage and a case share.
+class PartReader {
+ public:
+  PartReader(course::FileReader& reader, Problems& problems, const Lab& lab)
+      : reader_(reader), problems_(problems), lab_(lab) {}
+
+  Stage read_stage(const Spot& spot, const course::Run& of_lab, const std::string& check) {
+    const auto keys =
+        with_part_keys({{"name", KeyKind::any, kNameHelp, true}, {"title"}, {"points"}, {"cases"}});
+    const ObjectReader object(reader_, spot, keys);
+    Stage stage{name_in(reader_, object), reader_.text_at(object, "title")};
+    if (stage.title.empty()) stage.title = {stage.name, stage.name};
+    if (const auto points = object.find("points"))
+      stage.points = reader_.read_whole(*points, 0, kMostStagePoints).value_or(1);
+    stage.check = check_in(reader_, object, check);
+    const course::Run run = read_part(object, object, of_lab, stage);
+    reader_.each(object, "cases", [&](const Spot& one) {
+      const auto case_keys = with_part_keys({});
+      const ObjectReader part(reader_, one, case_keys);
+      // The name gives each case its own seeds.
+      stage.cases.push_back({fmt::format("{}-case-{}", stage.name, stage.cases.size() + 1), stage.title, 0});
+      stage.cases.back().check = check_in(reader_, part, stage.check);
+      read_part(part, part.find("expect") ? part : object, run, stage.cases.back());
+    });
+    return stage;
+  }
+
+ private:
+  static std::vector<KeyInfo> with_part_keys(std::vector<KeyInfo> keys) {
+    for (const char* key : {"runs", "scenario", "variant", "set", "timeline", "expect", "storm", "check"})
+      keys.push_back({key});
+    return keys;
+  }
+
+  course::Run read_part(const ObjectReader& object, const ObjectReader& names, const course::Run& around,
+                        Stage& part) {
+    if (const auto storm = object.find("storm")) part.storm = read_storm(reader_, *storm);
+    part.runs = part.storm ? 200 : 5;
+    if (const auto runs = object.find("runs"))
+      part.runs = static_cast<std::uint64_t>(reader_.read_whole(*runs, 1, kMostStageRuns).value_or(1));
+    course::Run run = reader_.read_run(object, around);
+    part.file = run.path;
+    part.tree = stage_tree(reader_, object, names, run, problems_);
+    part.most_events = lab_.most_events ? *lab_.most_events : growing_limit(part.tree);
+    return run;
+  }
+
+  course::FileReader& reader_;
+  Problems& problems_;
+  const Lab& lab_;
+};
+
+/// Adds the part's scenario to `files`, which begin with the `checks`.
+Json standalone_part(const Stage& part, const std::vector<std::string>& checks,
+                     std::vector<std::pair<std::string, std::string>>& files) {
+  files.emplace_back(fmt::format("stage-{}.json", files.size() + 1), to_json_text(part.tree));
+  Json keys{{"runs", part.runs}, {"scenario", files.back().first}};
+  if (const auto check = std::ranges::find(checks, part.check); check != checks.end())
+    keys.add("check", files[static_cast<std::size_t>(check - checks.begin())].first);
+  if (part.storm)
+    keys["storm"] = {{"until", hunt::text_of_time(part.storm->until)},
+                     {"scale", hunt::text_of_time(part.storm->scale)}};
+  return keys;
 }
 
+Json in_two_languages(const UserText& text) { return {{"en", text.en}, {"es", text.es}}; }
+
 }  // namespace
+
+std::vector<const Stage*> Stage::parts() const {
+  std::vector<const Stage*> all;
+  all.reserve(cases.size() + 1);
+  for (const Stage& one : cases) all.push_back(&one);
+  all.push_back(this);
+  return all;
+}
+
+std::uint64_t Stage::all_runs() const {
+  std::uint64_t sum = 0;
+  for (const Stage* const part : parts()) sum += part->runs;
+  return sum;
+}
+
+std::vector<std::string> Lab::checks() const {
+  std::vector<std::string> all;
+  for (const Stage& stage : stages)
+    for (const Stage* const part : stage.parts())
+      if (!part->check.empty() && std::ranges::count(all, part->check) == 0) all.push_back(part->check);
+  return all;
+}
 
 std::string shipped_lab(std::string_view name) {
   return std::ranges::count(kShippedLabs, name) == 0
@@ -131,11 +236,23 @@ std::string skeleton_name(std::string_view lab) {
   return name;
 }
 
-UserText basics() {
+UserText basics(const Lab& lab) {
   const auto text = [](const char* name) {
     return course::saved_text(programs::programs_folder() + "/labs/" + name, kLargestLabFile).value_or("");
   };
-  return {text("basics.md"), text("basico.md")};
+  const UserText events = lab.most_events
+                              ? say(kFixedLimit, count_text(static_cast<std::int64_t>(*lab.most_events)))
+                              : say(kGrowingLimit, kEventsPerSecond, count_text(kLeastRunEvents));
+  return say(kLabLimits, UserText{text("basics.md"), text("basico.md")}, events, allowed_seconds(lab) / 2);
+}
+
+int allowed_seconds(const Lab& lab) {
+  // A slow machine handles about five times as many events in a second.
+  constexpr std::uint64_t kEventsInSecond = 2500, kLeast = 600, kMost = 7200, kStep = 200;
+  std::uint64_t events = 0;
+  for (const Stage& stage : lab.stages)
+    for (const Stage* const part : stage.parts()) events += part->runs * part->most_events;
+  return static_cast<int>(std::clamp((events / kEventsInSecond / kStep + 1) * kStep, kLeast, kMost));
 }
 
 Lab read_lab(const std::string& file) {
@@ -159,22 +276,36 @@ Lab read_lab(const std::string& file) {
     lab.task.en = text_beside(reader, *task, names.en);
     lab.task.es = (*task)->is_string() ? lab.task.en : text_beside(reader, *task, names.es);
   }
-  if (const auto check = object.find("check")) {
-    const std::string name = reader.word_at(object, "check");
-    text_beside(reader, *check, name);
-    lab.check = reader.beside(name);
-  }
+  const std::string check = check_in(reader, object, "");
   if (const auto most = object.find("max-events"))
     lab.most_events = static_cast<std::uint64_t>(reader.read_whole(*most, 1, kMostRunEvents).value_or(1));
   const course::Run run = reader.read_run(object, {});
   reader.each(object, "stages", [&](const Spot& spot) {
-    lab.stages.push_back(read_stage(reader, spot, run, problems));
+    lab.stages.push_back(PartReader(reader, problems, lab).read_stage(spot, run, check));
     if (std::ranges::count(lab.stages, lab.stages.back().name, &Stage::name) > 1)
       reader.error(spot, say(kStageTwice));
   });
   if (lab.stages.empty()) reader.error(root, say(kNoStages));
   if (problems.has_errors()) throw BadInput(std::move(problems));
   return lab;
+}
+
+std::vector<std::pair<std::string, std::string>> standalone_files(const Lab& lab) {
+  std::vector<std::pair<std::string, std::string>> files;
+  const std::vector<std::string> checks = lab.checks();
+  for (const std::string& check : checks)
+    files.emplace_back(fmt::format("check-{}.py", files.size() + 1),
+                       course::saved_text(check, kLargestLabFile).value_or(""));
+  Json whole{{"name", lab.name}, {"title", in_two_languages(lab.title)}};
+  if (lab.most_events) whole.add("max-events", *lab.most_events);
+  for (const Stage& stage : lab.stages) {
+    Json keys = standalone_part(stage, checks, files);
+    keys.add("name", stage.name).add("title", in_two_languages(stage.title)).add("points", stage.points);
+    for (const Stage& one : stage.cases) keys["cases"].push(standalone_part(one, checks, files));
+    whole["stages"].push(std::move(keys));
+  }
+  files.emplace_back("lab.json", to_json_text(whole));
+  return files;
 }
 
 }  // namespace netsplit::labs

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "sim/base/text.hpp"
@@ -26,6 +27,17 @@ struct Stage {
   Json tree{};
   std::string file{};
   std::optional<Storm> storm{};
+  /// The file of its check. May be empty.
+  std::string check{};
+  /// A run with more events fails.
+  std::uint64_t most_events = 0;
+  /// Further scenarios, which run first. Each has the stage's title, and has no cases of its own.
+  std::vector<Stage> cases{};
+
+  /// Its cases and then itself, in the order in which they run.
+  std::vector<const Stage*> parts() const;
+  /// The runs of all parts.
+  std::uint64_t all_runs() const;
 };
 
 struct Lab {
@@ -33,11 +45,13 @@ struct Lab {
   UserText title;
   /// Markup.
   UserText task{};
-  /// Its own file, and that of the check. The second may be empty.
-  std::string file{}, check{};
-  /// A run with more events fails.
-  std::uint64_t most_events = 10'000;
+  std::string file{};
+  /// The limit of each run, if the file has one. Otherwise the limit grows with the length and the nodes.
+  std::optional<std::uint64_t> most_events{};
   std::vector<Stage> stages{};
+
+  /// The files of all checks, each once.
+  std::vector<std::string> checks() const;
 };
 
 /// From the easiest to the hardest.
@@ -47,10 +61,17 @@ inline constexpr std::string_view kShippedLabs[] = {"broadcast", "cart", "tsae",
 std::string shipped_lab(std::string_view name);
 /// The name of a shipped lab's skeleton, without its extension. It lies beside the lab's file.
 std::string skeleton_name(std::string_view lab);
-/// The summary of a node's actions, which follows each task. Markup.
-UserText basics();
+/// The summary of a node's actions and of the limits, which follows the task. Markup.
+UserText basics(const Lab& lab);
+
+/// The real time that a program gets for all stages when it is marked. Half of it may be processor time of
+/// one process. It grows with the events that the runs may have. Unit: seconds.
+int allowed_seconds(const Lab& lab);
 
 /// Starts no program. Throws BadInput.
 Lab read_lab(const std::string& file);
+/// The lab without its task, as the names and texts of the files of one folder. Its own folder may also hold
+/// a solution.
+std::vector<std::pair<std::string, std::string>> standalone_files(const Lab& lab);
 
 }  // namespace netsplit::labs

@@ -116,9 +116,9 @@ class Forty(Assignment):
         self.assertEqual(re.findall(r"- student (\d+),", printed), ["9", "11", "12", "14"])
         worksheet = rows_of(self.home / "moodle.csv")
         self.assertEqual([row[2] for row in worksheet[1:]], [f"{points / 7 * 10:.2f}" if points else "" for points in expected])
-        self.assertEqual(
-            [row[:2] + row[3:5] for row in worksheet], [row[:2] + row[3:5] for row in rows_of(self.home / "class.csv")]
-        )
+        listed = rows_of(self.home / "class.csv")
+        listed[1][1] = "'=Ana <i>"
+        self.assertEqual([row[:2] + row[3:5] for row in worksheet], [row[:2] + row[3:5] for row in listed])
         self.assertEqual(rows_of(self.home / "marks.csv")[1][1], "'=Ana <i>")
         self.assertNotIn("Ana <i>", (self.home / "marks.html").read_text())
 
@@ -134,7 +134,7 @@ class Forty(Assignment):
     def test_only_names_get_from_a_list_into_the_sheets(self):
         assign = ("assign", COURSE, "--lessons", "1", "--students", "list.csv", "-o", ".")
         (self.home / "list.csv").write_text("12345678Z;Ruiz Gil, Ana\n")
-        self.assertIn("the title Name", self.netsplit(*assign, code=2))
+        self.assertIn("--name-column", self.netsplit(*assign, code=2))
         (self.home / "list.csv").write_text("Grupo A, 2027\nDNI;Apellido1;Apellido2;Nombre\n12345678Z;Ruiz;Gil;Ana\n")
         self.netsplit(*assign)
         self.assertEqual(os.listdir(self.home / "sheets"), ["01-ana-ruiz-gil.json"])
@@ -234,10 +234,10 @@ class Identity(Assignment):
 
 
 class Lists(Assignment):
-    def read(self, text, code):
+    def read(self, text, code, *flags):
         (self.home / "list.csv").write_text(text)
         (self.home / "key.json").unlink(missing_ok=True)
-        return self.netsplit("assign", COURSE, "--lessons", "1", "--students", "list.csv", "-o", ".", code=code)
+        return self.netsplit("assign", COURSE, "--lessons", "1", "--students", "list.csv", "-o", ".", *flags, code=code)
 
     def test_these_are_read(self):
         for text in (
@@ -262,13 +262,58 @@ class Lists(Assignment):
             ("Ana Muñoz\tA\nLuis Peña\tB", "no column has a known title"),
             ("Name,Group\nMuñoz, Ana,A", "more cells"),
             ("Identifier,Izena\nP1,Ana Muñoz\nP2,Luis Peña", "title is not known"),
-            ("Redes II\n\nAna Muñoz\nLuis Peña", "heading"),
-            ("Ana Muñoz\nTotal: 1", "does not look like"),
-            ("Ana Muñoz, Luis Peña and Lin Tao", "does not look like"),
-            ("Name,Status\nAna Muñoz,Dropped", "not enrolled"),
+            ("Student,Group\n10234,A\n10235,B", "are no names"),
             ("Ana MuÃ±oz", "garbled"),
         ):
             self.assertIn(cause, self.read(text, 2))
+
+    def test_a_row_unlike_the_others_is_reported_and_is_no_student(self):
+        google = "Last Name,First Name,Email Address,Lab 1\nDate,,,1-Mar-2027\nPoints,,,10\n"
+        canvas = "Student,ID,SIS Login ID,Section,Lab 1\n    Points Possible,,,,10.00\n"
+        for text, odd in (
+            (google + "Muñoz,Ana,a@x.edu,\nKing,Al,k@x.edu,\nPeña,Luis,l@x.edu,", ["Date, 1-Mar-2027", "Points, 10"]),
+            (
+                canvas + f"Ana Muñoz,501,s1,A,\nAl King,502,s2,A,\nLuis Peña,503,s3,A,\nTest Student,504,{'5e' * 20},A,",
+                ["Points Possible, 10.00", "Test Student"],
+            ),
+            ("Redes II\n\nAna Muñoz\nAl King\nLuis Peña\nTotal: 3", ["Redes II", "Total: 3"]),
+            ("Lista de la tarde\nAna Muñoz\nTalde B\nAl King\nLuis Peña", ["Lista de la tarde", "Talde B"]),
+            ("Name;Grade\nAna Muñoz;7,5\nAl King;\nLuis Peña;9\nBatezbestekoa;8,25", ["Batezbestekoa"]),
+        ):
+            printed = self.read(text, 0)
+            self.assertIn('3 students, from "Ana Muñoz" to "Luis Peña"', printed)
+            self.assertEqual(printed.count("is no student"), len(odd), printed)
+            for row in odd:
+                self.assertIn('"' + row, printed)
+
+    def test_unusual_students_count(self):
+        for text in (
+            'Student,ID,SIS Login ID\n"Ruiz, Ana",501,s1\n"King, Jr., Martin",502,s2\n"Peña, Luis",503,s3',
+            "Ruiz, Ana\nKing, Jr., Martin\nPeña, Luis",
+            "Name,Email,Number\nAna Ruiz,a@x.edu,1001\nLuis Peña,l@x.edu,1002\nSukarno,s@x.edu,1003",
+            "Name,Email,Number\nAna Ruiz,a@x.edu,1001\nLuis Peña,l@x.edu,1002\nAl Late,,",
+            "Ana Class\nLuis Total\nAl Lab",
+        ):
+            printed = self.read(text, 0)
+            self.assertIn("has 3 students", printed)
+            self.assertNotIn("is no student", printed)
+        self.assertIn('several values: "Dropped", "Enrolled"', self.read("Name,Status\nAna Ruiz,Dropped\nAl King,Enrolled", 0))
+
+    def test_an_uncertain_column_is_shown_and_can_be_named(self):
+        for text, column in (
+            ("Taldea;Izena\nA;Ana Muñoz\nB;Luis Peña", "izena"),
+            ("Abizena,Izena\nMuñoz,Ana\nPeña,Luis", "Izena,Abizena"),
+            ("1234\tMuñoz\tAna\n1235\tPeña\tLuis", "3,2"),
+        ):
+            self.assertRegex(self.read(text, 2), "begins.* 1 2 .*Muñoz.*--name-column")
+            self.assertIn('2 students, from "Ana Muñoz" to "Luis Peña"', self.read(text, 0, "--name-column", column))
+            for wrong in "9", "Nombre":
+                self.assertIn("there is no column", self.read(text, 2, "--name-column", wrong))
+
+    def test_a_roster_of_github_gives_its_identifiers(self):
+        roster = "identifier,github_username,github_id,name\ns1@x.edu,lg,9001,Wei\ns2@x.edu,co,9002,coder99"
+        self.assertIn('from "s1@x.edu" to "s2@x.edu"', self.read(roster, 0))
+        self.assertIn('from "Wei" to "coder99"', self.read(roster, 0, "--name-column", "name"))
 
 
 class Programs(Assignment):
@@ -287,6 +332,7 @@ class Programs(Assignment):
         greedy = "data = bytearray(2_000_000_000)\n" + self.solution()
         self.hand_in_all([(".py", source) for source in (self.solution(), skeleton, endless, greedy, "def (")])
         self.assertIn("5 students have work that is not marked", self.netsplit("grade", "answers"))
+        self.assertEqual([row[2] for row in rows_of(self.home / "marks.csv")[1:]], [""] * 5)
         self.netsplit("grade", "answers", "--programs", "--no-sandbox")
         self.assertEqual(self.points(), [3, 0, 0, 0, 0])
 
@@ -318,10 +364,15 @@ class Programs(Assignment):
         for name, source in {"01-ana": right, "02-luis": right.replace(", count=self.count", "")}.items():
             (self.home / "mine.py").write_text(source)
             self.netsplit("course", "--assignment", f"sheets/{name}.json", "--answers", f"answers/{name}.csv", typed="mine.py\n")
-        self.netsplit("grade", "answers", "--programs", "--no-sandbox")
+        # A key of an earlier release has another digest.
+        key = json.loads((self.home / "key.json").read_text())
+        key["assigned"][0]["digest"] = "0000 0000 0000 0001"
+        (self.home / "key.json").write_text(json.dumps(key))
+        printed = self.netsplit("grade", "answers", "--programs", "--no-sandbox")
+        self.assertIn("Since version 0.4.0, it also tests the exact deadline", printed)
         self.assertEqual(self.points(), [3, 2.4])
-        files = {file.suffix: file.read_text() for file in (self.home / "feedback").glob("02-luis-*")}
-        self.assertEqual(sorted(files), [".json", ".svg", ".txt"])
+        files = {"".join(file.suffixes): file.read_text() for file in (self.home / "feedback").glob("02-luis-*")}
+        self.assertEqual(sorted(files), [".json", ".jsonl", ".result.json", ".svg", ".txt"])
         self.assertIn("crashes", files[".txt"])
         hidden = json.loads((self.home / "key.json").read_text())["students"][0]["versions"][0]["seed"]
         self.assertNotIn(str(hidden)[:9], "".join(files.values()))
@@ -329,7 +380,7 @@ class Programs(Assignment):
         (self.home / "mine.py").write_text("raise SystemExit(1)")
         (self.home / "answers/02-luis.csv").unlink()
         self.netsplit("course", "--assignment", "sheets/02-luis.json", "--answers", "answers/02-luis.csv", typed="mine.py\n")
-        for flags, left in (((), 3), (("--programs", "--no-sandbox"), 0)):
+        for flags, left in (((), 5), (("--programs", "--no-sandbox"), 0)):
             self.netsplit("grade", "answers", "--student", "Luis", *flags)
             self.assertEqual(len(list((self.home / "feedback").iterdir())), left)
 
@@ -346,9 +397,9 @@ class Programs(Assignment):
         check = self.home / "own/basket/cart_check.py"
         for broken in check.read_text().replace("after.cart", "after.kart"), "def (":
             check.write_text(broken)
-            self.assertIn(
-                "1 student has work that is not marked", self.netsplit("grade", "answers", "--programs", "--no-sandbox")
-            )
+            printed = self.netsplit("grade", "answers", "--programs", "--no-sandbox")
+            self.assertIn("1 student has work that is not marked", printed)
+            self.assertNotIn("only with --programs", printed)
 
     def test_an_old_bwrap_gets_no_size_and_a_refusal_names_apparmor(self):
         self.hand_in_all([(".py", self.solution())])

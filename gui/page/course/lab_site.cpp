@@ -7,7 +7,6 @@
 #include "gui/page/replay_json.hpp"
 #include "sim/course/csv.hpp"
 #include "sim/course/markup.hpp"
-#include "sim/hunt/edit/tree.hpp"
 #include "sim/labs/lab.hpp"
 #include "sim/programs/load.hpp"
 
@@ -46,30 +45,6 @@ constexpr std::pair<std::string_view, Text> kLabTexts[] = {
       "Las prácticas necesitan un servidor web. Ejecute «python3 -m http.server» en la carpeta de este sitio y abra http://localhost:8000."}},
 };
 
-/// The lab as files of one folder. Nothing else of its own folder is published, because a solution may lie
-/// there.
-void write_lab_folder(const labs::Lab& lab, ReplayJson& out) {
-  Json whole{{"name", lab.name}, {"max-events", lab.most_events}};
-  out.open('{');
-  for (const labs::Stage& stage : lab.stages) {
-    const std::string file = "stage-" + stage.name + ".json";
-    Json one{{"name", stage.name},
-             {"title", Json{{"en", stage.title.en}, {"es", stage.title.es}}},
-             {"runs", stage.runs},
-             {"scenario", file}};
-    if (stage.storm)
-      one["storm"] = {{"until", hunt::text_of_time(stage.storm->until)},
-                      {"scale", hunt::text_of_time(stage.storm->scale)}};
-    whole["stages"].push(std::move(one));
-    out.key(file).text(to_json_text(stage.tree));
-  }
-  if (const auto check = course::saved_text(lab.check, kLargestFile)) {
-    whole.add("check", "check.py");
-    out.key("check.py").text(*check);
-  }
-  out.key("lab.json").text(to_json_text(whole)).close('}');
-}
-
 void write_lab(const std::string& file, ReplayJson& out) {
   const labs::Lab lab = labs::read_lab(file);
   const std::string skeleton = labs::skeleton_name(lab.name) + ".py";
@@ -77,7 +52,7 @@ void write_lab(const std::string& file, ReplayJson& out) {
   for (const Language language : {Language::english, Language::spanish})
     out.text(fmt::format("<h1>{}</h1>{}{}", html_text(lab.title.in(language)),
                          course::html_of(lab.task.in(language)),
-                         course::html_of(labs::basics().in(language))));
+                         course::html_of(labs::basics(lab).in(language))));
   out.close(']').key("skeleton").open('[');
   for (const Language language : {Language::english, Language::spanish})
     out.text(file == labs::shipped_lab(lab.name)
@@ -85,8 +60,9 @@ void write_lab(const std::string& file, ReplayJson& out) {
                  : course::saved_text(std::filesystem::path(file).replace_filename(skeleton).string(),
                                       kLargestFile)
                        .value_or(""));
-  write_lab_folder(lab, out.close(']').key("files"));
-  out.close('}');
+  out.close(']').key("files").open('{');
+  for (const auto& [name, text] : labs::standalone_files(lab)) out.key(name).text(text);
+  out.close('}').close('}');
 }
 
 }  // namespace
@@ -96,7 +72,8 @@ NamedTexts lab_files(const course::Course& course, Language language) {
   data.open('{').key("texts").open('{');
   for (const auto& [name, text] : kLabTexts) data.key(name).open('[').text(text.en).text(text.es).close(']');
   data.close('}').key("modules").open('{');
-  for (const std::string name : {"netsplit.py", "netsplit_check.py", "netsplit_browser.py"})
+  for (const std::string name :
+       {"netsplit.py", "netsplit_values.py", "netsplit_check.py", "netsplit_browser.py"})
     data.key(name).text(programs::shipped_program("modules/" + name, Language::english));
   data.close('}').key("labs").open('[');
   for (const std::string& file : course::own_labs(course)) write_lab(file, data);

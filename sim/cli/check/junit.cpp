@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/base/encoding.hpp"
 #include "sim/base/escape.hpp"
 #include "sim/scenario/problem.hpp"
 
@@ -32,6 +33,15 @@ void JUnit::add(const std::string& file, const std::string& variant, bool passed
   cases_.push_back(Case{file, variant, passed, words});
 }
 
+void JUnit::add_details(const std::string& details) {
+  for (std::string_view rest = details; !rest.empty();)
+    cases_.back().details += xml_escaped(printable(take_line(rest))) + "\n";
+}
+
+void JUnit::skip(const std::string& file, const std::string& variant, const std::string& words) {
+  cases_.push_back(Case{file, variant, true, words, "", true});
+}
+
 std::string JUnit::xml() const {
   const auto failures = [](auto begin, auto end) {
     return std::count_if(begin, end, [](const Case& c) { return !c.passed; });
@@ -48,10 +58,13 @@ std::string JUnit::xml() const {
           fmt::format("    <testcase classname=\"{}\" name=\"{}\" file=\"{}\"",
                       xml_escaped(printable(class_name(begin->file))), xml_escaped(printable(begin->variant)),
                       xml_escaped(printable(begin->file)));
-      if (begin->passed) out += head + "/>\n";
+      const std::string words = xml_escaped(printable(begin->words));
+      if (begin->is_skipped)
+        out += head + fmt::format(">\n      <skipped message=\"{}\"/>\n    </testcase>\n", words);
+      else if (begin->passed) out += head + "/>\n";
       else
-        out += head + fmt::format(">\n      <failure message=\"{0}\">{0}</failure>\n    </testcase>\n",
-                                  xml_escaped(printable(begin->words)));
+        out += head + fmt::format(">\n      <failure message=\"{}\">{}</failure>\n    </testcase>\n", words,
+                                  begin->details.empty() ? words : begin->details);
     }
     out += "  </testsuite>\n";
   }

@@ -33,6 +33,8 @@ constexpr Text kAssignOtherKey{"this is the key of another assignment", "esta es
 constexpr Text kAssignOtherKeyHint{"choose another folder", "elija otra carpeta"};
 constexpr Text kAssignNoEntropy{"the system gives no random numbers",
                                 "el sistema no proporciona números aleatorios"};
+constexpr Text kAssignFirstRows{"the list begins with these columns and rows:",
+                                "la lista empieza con estas columnas y filas:"};
 constexpr Text kAssignClass{"The list has {0} {0:student|students}, from {1} to {2}.",
                             "La lista tiene {0} {0:estudiante|estudiantes}, de {1} a {2}."};
 constexpr Text kAssignNamesake{"Several students have the same name. {0} is for participant {1}.",
@@ -133,13 +135,23 @@ void print_class(const grading::Key& key, const std::vector<grading::Person>& li
   }
 }
 
+std::vector<grading::Person> listed_students(const Arguments& arguments, const Terminal& terminal,
+                                             std::vector<UserText>& remarks) try {
+  return grading::read_class_list(required_flag(arguments, "--students"),
+                                  {arguments.value("--name-column").value_or(""),
+                                   [&](const UserText& remark) { remarks.push_back(remark); }});
+} catch (const grading::UncertainColumn& doubt) {
+  complain(terminal, fmt::format("{}\n{}", kAssignFirstRows.in(terminal.language), doubt.first_rows));
+  throw;
+}
+
 int act_on_assign(const Arguments& arguments, const Terminal& terminal) {
   const std::filesystem::path folder = required_flag(arguments, "--output");
   const course::Course course =
       course_called(arguments.words().empty() ? course::default_course() : arguments.words()[0]);
   grading::Key key = key_in(folder, course, arguments);
-  const std::vector<grading::Person> listed =
-      grading::read_class_list(required_flag(arguments, "--students"));
+  std::vector<UserText> remarks;
+  const std::vector<grading::Person> listed = listed_students(arguments, terminal, remarks);
   const auto positions = grading::find_students(key, listed);
   std::vector<grading::Person> people;
   for (std::size_t i = 0; i < listed.size(); ++i)
@@ -163,6 +175,7 @@ int act_on_assign(const Arguments& arguments, const Terminal& terminal) {
 
   const Dialogue dialogue(terminal);
   print_class(key, listed, dialogue);
+  for (const UserText& remark : remarks) dialogue.write(remark, Ink::yellow);
   for (std::size_t i = 0; i < key.lessons.size(); ++i) {
     const course::Lesson& lesson = grading::lesson_of(key.lessons[i], course);
     dialogue.write(course::heading_of(lesson), Ink::bold);
@@ -189,26 +202,32 @@ Command assign_command() {
   command.more = {
       "It writes a sheet for each student, and the key for `grade`. A second call adds sheets for new students. docs/teaching/grade.md is the guide.",
       "Escribe una hoja para cada estudiante y la clave para `grade`. Una segunda llamada añade hojas para los estudiantes nuevos. La guía está en docs/es/calificar.md."};
-  command.flags = {{"--lessons",
-                    "",
-                    "N,…",
-                    {"required: the lessons, as in 1,3..5 or by name",
-                     "obligatoria: las lecciones, como 1,3..5 o por su nombre"}},
-                   {"--students",
-                    "",
-                    "FILE",
-                    {"required: one name per line, or Moodle's grading worksheet",
-                     "obligatoria: un nombre por línea, o la hoja de calificaciones de Moodle"}},
-                   {"--output",
-                    "-o",
-                    "FOLDER",
-                    {"required: the folder of the assignment", "obligatoria: la carpeta de la tarea"}},
-                   {"--secret",
-                    "",
-                    "WORD",
-                    {"for trials: the same word gives the same sheets",
-                     "para pruebas: la misma palabra da las mismas hojas"}},
-                   kProcessesFlag};
+  command.flags = {
+      {"--lessons",
+       "",
+       "N,…",
+       {"required: the lessons, as in 1,3..5 or by name",
+        "obligatoria: las lecciones, como 1,3..5 o por su nombre"}},
+      {"--students",
+       "",
+       "FILE",
+       {"required: one name per line, or Moodle's grading worksheet",
+        "obligatoria: un nombre por línea, o la hoja de calificaciones de Moodle"}},
+      {"--name-column",
+       "",
+       "TITLE",
+       {"the column of the names, by its title or number. For two columns: Given,Family",
+        "la columna de los nombres, por su título o su número. Para dos columnas: Nombre,Apellidos"}},
+      {"--output",
+       "-o",
+       "FOLDER",
+       {"required: the folder of the assignment", "obligatoria: la carpeta de la tarea"}},
+      {"--secret",
+       "",
+       "WORD",
+       {"for trials: the same word gives the same sheets",
+        "para pruebas: la misma palabra da las mismas hojas"}},
+      kProcessesFlag};
   command.exit = {"0 done, 2 wrong input", "0 hecho, 2 entrada errónea"};
   command.examples = {{"assign --lessons 1 --students tests/data/class/students.txt -o week-1",
                        {"lesson 1 of the shipped course", "la lección 1 del curso incluido"}}};

@@ -1,14 +1,18 @@
 // netsplit lab: prints a lab's task, or runs its stages with the user's program.
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <filesystem>
 
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
-#include "sim/cli/course/course_parts.hpp"
+#include "sim/cli/check/junit.hpp"
+#include "sim/cli/course/lab_parts.hpp"
+#include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
-#include "sim/labs/attempt.hpp"
+#include "sim/labs/result.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/words.hpp"
 
@@ -29,13 +33,13 @@ constexpr Text kLabBegin{"To write the skeleton (or use --language elixir):",
                          "Para generar el esqueleto (o use --language elixir):"};
 constexpr Text kLabFiles{"The whole run is in {}. To repeat it:",
                          "La ejecución completa está en {}. Para repetirla:"};
-
-labs::Lab lab_called(const std::string& word) {
-  if (const std::string shipped = labs::shipped_lab(word); !shipped.empty()) return labs::read_lab(shipped);
-  for (const std::string& file : {word, (std::filesystem::path(word) / "lab.json").string()})
-    if (std::error_code none; std::filesystem::is_regular_file(file, none)) return labs::read_lab(file);
-  throw BadInput(printable(word), say(kNoLab), say(kNoLabHint));
-}
+constexpr Text kLabDebug{"To step through the events of node {} in a debugger:",
+                         "Para recorrer los eventos del nodo {} con un depurador:"};
+constexpr Text kLabNeedsProgram{"this flag needs --program", "esta opción necesita --program"};
+constexpr Text kLabNeedsDebug{"this flag needs --debug", "esta opción necesita --debug"};
+constexpr Text kAutograderAlone{
+    "the autograder runs the programs that students hand in. Remove --program",
+    "el corrector ejecuta los programas que entregan los estudiantes. Quite --program"};
 
 void print_lab_command(const UserText& purpose, const std::string& words, const Dialogue& dialogue) {
   const Terminal& terminal = dialogue.terminal();
@@ -52,7 +56,7 @@ void list_labs(const Dialogue& dialogue) {
 void print_task(const labs::Lab& lab, bool is_shipped, const Dialogue& dialogue) {
   dialogue.write(lab.title, Ink::bold);
   dialogue.markup(lab.task);
-  dialogue.markup(labs::basics());
+  dialogue.markup(labs::basics(lab));
   dialogue.paragraph(say(kLabStages), Ink::bold);
   for (std::size_t s = 0; s < lab.stages.size(); ++s)
     dialogue.write(lab.stages[s].title, Ink::plain, fmt::format("  {} ", s + 1));
@@ -67,65 +71,128 @@ std::optional<std::size_t> chosen_stage(const Arguments& arguments, const labs::
   throw BadInput("--stage", say(kNoLabStage, lab.stages.size()));
 }
 
+/// Writes the files of the failing run. Returns their paths.
+std::vector<std::string> write_failure(const labs::Feedback& feedback, const std::string& stem,
+                                       Language language) {
+  std::error_code ignored;
+  std::filesystem::create_directories(std::filesystem::path(stem).parent_path(), ignored);
+  std::vector<std::string> paths;
+  for (const auto& [ending, text] : files_of(feedback, language))
+    // The diagram of an earlier failure would mislead.
+    if (text.empty()) std::filesystem::remove(stem + ending, ignored);
+    else write_file(paths.emplace_back(stem + ending), text);
+  return paths;
+}
+
+std::string failure_stem(const labs::Lab& lab, const Arguments& arguments) {
+  return (std::filesystem::path(arguments.value("--output").value_or("")) / (lab.name + ".failure")).string();
+}
+
 void print_failure(const labs::Feedback& feedback, const labs::Lab& lab, const Arguments& arguments,
                    const Dialogue& dialogue) {
   if (!arguments.has("--quiet")) print(dialogue.terminal(), "\n" + feedback.events + "\n");
   for (const UserText& sentence : feedback.verdict)
     dialogue.write(sentence, &sentence == feedback.verdict.data() ? Ink::bold : Ink::plain);
   if (arguments.has("--quiet")) return;
-  const std::filesystem::path folder = arguments.value("--output").value_or("");
-  const std::string stem = (folder / (lab.name + ".failure")).string();
-  std::error_code ignored;
-  std::filesystem::create_directories(folder, ignored);
-  std::string files, again = "run " + shell_file(stem + ".json");
-  for (const auto& [ending, text] : files_of(feedback, dialogue.terminal().language)) {
-    // The diagram of an earlier failure would mislead.
-    if (text.empty()) {
-      std::filesystem::remove(stem + ending, ignored);
-      continue;
-    }
-    write_file(stem + ending, text);
-    files += fmt::format("{}{}{}", files.empty() ? "" : ", ", stem, ending);
-  }
-  for (const std::string& command : labs::commands_of(lab, arguments.value("--program").value()))
+  const std::string stem = failure_stem(lab, arguments), program = arguments.value("--program").value();
+  const std::vector<std::string> files = write_failure(feedback, stem, dialogue.terminal().language);
+  std::string again = "run " + shell_file(stem + ".json");
+  for (const std::string& command : labs::commands_of(program, feedback.check))
     again += " --program " + shell_word(command);
-  print_lab_command(say(kLabFiles, files), again, dialogue);
+  print_lab_command(say(kLabFiles, fmt::to_string(fmt::join(files, ", "))), again, dialogue);
+  if (feedback.replay.empty()) return;
+  print_lab_command(
+      say(kLabDebug, feedback.last_node),
+      fmt::format("lab --debug {} --node {} --program {}", shell_file(stem + labs::kReplayEnding),
+                  feedback.last_node, shell_word(program)),
+      dialogue);
 }
 
-int act_on_lab(const Arguments& arguments, const Terminal& terminal) {
-  const Dialogue dialogue(terminal);
-  if (arguments.words().empty() && arguments.has("--program")) throw BadInput("lab", say(kNoLabHint));
-  if (arguments.words().empty()) return list_labs(dialogue), exit_code::as_stated;
-  const std::string& word = arguments.words()[0];
-  const labs::Lab lab = lab_called(word);
-  const bool is_shipped = !labs::shipped_lab(word).empty();
-  const auto program = arguments.value("--program");
-  if (!program) return print_task(lab, is_shipped, dialogue), exit_code::as_stated;
-  if (!is_shipped && !lab.check.empty() && !arguments.has("--with-check"))
-    throw BadInput(printable(word), say(kLabHasCheck, shown(lab.check, 200)), say(kLabHasCheckHint));
-  ProgressBar bar(terminal, arguments.has("--quiet"));
+std::string junit_of(const labs::Attempt& attempt, const labs::Lab& lab, Language language) {
+  using Status = labs::StageResult::Status;
+  JUnit junit;
+  for (const labs::StageResult& result : attempt.stages) {
+    const std::string name = fmt::format("{} {}", result.stage + 1, lab.stages[result.stage].name),
+                      words = stage_feedback(result, attempt, lab).in(language);
+    if (result.status == Status::not_run) junit.skip(lab.name, name, words);
+    else junit.add(lab.name, name, result.status == Status::passed, words);
+    if (result.status == Status::failed) junit.add_details(attempt.feedback.value().events + "\n" + words);
+  }
+  return junit.xml();
+}
+
+labs::Attempt attempt_with_progress(const labs::Lab& lab, const Arguments& arguments,
+                                    const Dialogue& dialogue) {
+  ProgressBar bar(dialogue.terminal(), arguments.has("--quiet"));
   const auto tell = [&](const labs::Progress& progress) {
     using Phase = labs::Progress::Phase;
     if (progress.phase == Phase::running || progress.phase == Phase::reducing)
       return bar.show_line(dialogue.in(line_of(progress, lab)));
     bar.clear();
-    dialogue.write(line_of(progress, lab), progress.phase == Phase::passed ? Ink::green : Ink::red);
+    if (!arguments.has("--json"))
+      dialogue.write(line_of(progress, lab), progress.phase == Phase::passed ? Ink::green : Ink::red);
   };
-  const labs::Attempt attempt =
-      labs::attempt(lab, {.program = *program,
-                          .seed = whole_number("--seed", arguments.value("--seed").value_or("1")),
-                          .jobs = jobs_of(arguments),
-                          .language = terminal.language,
-                          .only_stage = chosen_stage(arguments, lab),
-                          .reduces = !arguments.has("--quiet"),
-                          .tell = tell});
-  bar.clear();
-  if (attempt.feedback) print_failure(*attempt.feedback, lab, arguments, dialogue);
-  dialogue.paragraph(attempt.score, Ink::bold);
+  return labs::attempt(lab, {.program = arguments.value("--program").value(),
+                             .seed = whole_number("--seed", arguments.value("--seed").value_or("1")),
+                             .jobs = jobs_of(arguments),
+                             .language = dialogue.terminal().language,
+                             .only_stage = chosen_stage(arguments, lab),
+                             .reduces = !arguments.has("--quiet"),
+                             .tell = tell});
+}
+
+int run_stages(const labs::Lab& lab, const Arguments& arguments, const Dialogue& dialogue) {
+  const Language language = dialogue.terminal().language;
+  const auto junit = arguments.value("--junit");
+  if (junit) check_output_path("--junit", *junit, {"xml", "<testsuite"});
+  const labs::Attempt attempt = attempt_with_progress(lab, arguments, dialogue);
+  if (junit) write_file(*junit, junit_of(attempt, lab, language));
+  if (arguments.has("--json")) {
+    if (attempt.feedback && arguments.has("--output"))
+      write_failure(*attempt.feedback, failure_stem(lab, arguments), language);
+    print_bytes(to_report_json(result_json(lab, attempt, language)));
+  } else {
+    if (attempt.feedback) print_failure(*attempt.feedback, lab, arguments, dialogue);
+    dialogue.paragraph(attempt.score, Ink::bold);
+  }
   return attempt.feedback ? exit_code::not_as_stated : exit_code::as_stated;
 }
 
+void check_lab_flags(const Arguments& arguments) {
+  for (const char* flag : {"--json", "--junit", "--debug"})
+    if (arguments.has(flag) && !arguments.has("--program")) throw BadInput(flag, say(kLabNeedsProgram));
+  if (arguments.has("--node") && !arguments.has("--debug")) throw BadInput("--node", say(kLabNeedsDebug));
+  if (arguments.has("--gradescope") && arguments.has("--program"))
+    throw BadInput("--gradescope", say(kAutograderAlone));
+}
+
+int act_on_lab(const Arguments& arguments, const Terminal& terminal) {
+  check_lab_flags(arguments);
+  const Dialogue dialogue(terminal);
+  if (arguments.has("--debug")) return debug_node(arguments, dialogue);
+  if (arguments.words().empty() && (arguments.has("--program") || arguments.has("--gradescope")))
+    throw BadInput("lab", say(kNoLabHint));
+  if (arguments.words().empty()) return list_labs(dialogue), exit_code::as_stated;
+  const std::string& word = arguments.words()[0];
+  const labs::Lab lab = lab_called(word);
+  const bool is_shipped = !labs::shipped_lab(word).empty();
+  if (const auto folder = arguments.value("--gradescope"))
+    return write_autograder(lab, *folder, dialogue), exit_code::as_stated;
+  if (!arguments.has("--program")) return print_task(lab, is_shipped, dialogue), exit_code::as_stated;
+  if (const auto checks = lab.checks(); !is_shipped && !checks.empty() && !arguments.has("--with-check"))
+    throw BadInput(printable(word), say(kLabHasCheck, shown(fmt::to_string(fmt::join(checks, ", ")), 200)),
+                   say(kLabHasCheckHint));
+  return run_stages(lab, arguments, dialogue);
+}
+
 }  // namespace
+
+labs::Lab lab_called(const std::string& word) {
+  if (const std::string shipped = labs::shipped_lab(word); !shipped.empty()) return labs::read_lab(shipped);
+  for (const std::string& file : {word, (std::filesystem::path(word) / "lab.json").string()})
+    if (std::error_code none; std::filesystem::is_regular_file(file, none)) return labs::read_lab(file);
+  throw BadInput(printable(word), say(kNoLab), say(kNoLabHint));
+}
 
 Command lab_command() {
   Command command;
@@ -155,6 +222,30 @@ Command lab_command() {
        "-q",
        "",
        {"print only the verdicts, and write no file", "imprime solo los veredictos y no escribe archivos"}},
+      {"--debug",
+       "",
+       "FILE",
+       {"repeat one node's events of a failing run in a plain process, for a debugger",
+        "repite los eventos de un nodo de la ejecución que falla en un proceso normal, para un depurador"}},
+      {"--node",
+       "",
+       "NODE",
+       {"the node for --debug. Default: the one whose event came last",
+        "el nodo de --debug. Por defecto, el del último evento"}},
+      {"--json",
+       "",
+       "",
+       {"print the points and the feedback of each stage as JSON",
+        "imprime como JSON los puntos y los comentarios de cada fase"}},
+      {"--junit",
+       "",
+       "FILE",
+       {"write the stages as JUnit XML, for a CI server",
+        "escribe las fases como XML de JUnit, para un servidor de CI"}},
+      {"--gradescope",
+       "",
+       "FOLDER",
+       {"write an autograder for Gradescope", "escribe un corrector automático para Gradescope"}},
       kProcessesFlag};
   command.exit = {"0 all stages passed, 1 a stage failed, 2 wrong input",
                   "0 todas las fases superadas, 1 falló una fase, 2 entrada errónea"};

@@ -266,13 +266,14 @@ std::string_view summary(const Command& command, Language language) {
 
 std::string translated(std::string_view text, Language language) {
   static constexpr std::pair<std::string_view, std::string_view> kWords[] = {
-      {"SCENARIO", "ESCENARIO"},  {"FILE", "ARCHIVO"},   {"FILES", "ARCHIVOS"}, {"NAME", "NOMBRE"},
-      {"VALUE", "VALOR"},         {"VALUES", "VALORES"}, {"WORD", "PALABRA"},   {"LIST", "LISTA"},
-      {"TIME", "MOMENTO"},        {"FOLDER", "CARPETA"}, {"DIR", "CARPETA"},    {"PAGE", "PÁGINA"},
-      {"CONDITION", "CONDICIÓN"}, {"NODE", "NODO"},      {"NODES", "NODOS"},    {"METRIC", "MÉTRICA"},
-      {"KIND", "TIPO"},           {"KINDS", "TIPOS"},    {"WHEN", "CUÁNDO"},    {"RESULTS", "RESULTADOS"},
-      {"PART", "PARTE"},          {"TABLE", "TABLA"},    {"ALL", "CONJUNTO"},   {"REPORT", "INFORME"},
-      {"EVENT", "EVENTO"},        {"COURSE", "CURSO"},   {"LESSON", "LECCIÓN"}, {"flags", "opciones"}};
+      {"SCENARIO", "ESCENARIO"}, {"FILE", "ARCHIVO"},        {"FILES", "ARCHIVOS"}, {"NAME", "NOMBRE"},
+      {"VALUE", "VALOR"},        {"VALUES", "VALORES"},      {"WORD", "PALABRA"},   {"LIST", "LISTA"},
+      {"TIME", "MOMENTO"},       {"FOLDER", "CARPETA"},      {"DIR", "CARPETA"},    {"PAGE", "PÁGINA"},
+      {"TITLE", "TÍTULO"},       {"CONDITION", "CONDICIÓN"}, {"NODE", "NODO"},      {"NODES", "NODOS"},
+      {"METRIC", "MÉTRICA"},     {"KIND", "TIPO"},           {"KINDS", "TIPOS"},    {"WHEN", "CUÁNDO"},
+      {"RESULTS", "RESULTADOS"}, {"PART", "PARTE"},          {"TABLE", "TABLA"},    {"ALL", "CONJUNTO"},
+      {"REPORT", "INFORME"},     {"EVENT", "EVENTO"},        {"COURSE", "CURSO"},   {"LESSON", "LECCIÓN"},
+      {"flags", "opciones"}};
   if (language != Language::spanish) return std::string(text);
   std::string page;
   while (!text.empty()) {

@@ -1,0 +1,63 @@
+#include "sim/grading/corrections.hpp"
+
+#include <algorithm>
+#include <span>
+
+#include "sim/base/say.hpp"
+
+namespace netsplit::grading {
+namespace {
+
+struct Correction {
+  std::string_view name;
+  /// What it tests now, and did not test before.
+  Text tests;
+};
+
+constexpr Text kCorrected{"Since version 0.4.0, it also tests {}",
+                          "Desde la versión 0.4.0, también prueba {}"};
+constexpr Text kLimitGrows{"{}. The limit of events now grows with a run",
+                           "{}. El límite de eventos crece ahora con la ejecución"};
+
+constexpr Correction kLabCorrections[] = {
+    {"broadcast",
+     {"the exact deadlines, long outages, and a node that crashes after it has passed a text on",
+      "los plazos exactos, las interrupciones largas y la caída de un nodo que ya ha reenviado un texto"}},
+    {"cart",
+     {"the exact deadline, long partitions, simultaneous commands and many additions",
+      "el plazo exacto, las particiones largas, las órdenes simultáneas y muchas adiciones"}},
+    {"tsae",
+     {"the exact deadline, the numbers of entries, the content of messages and long outages",
+      "el plazo exacto, los números de las entradas, el contenido de los mensajes y las interrupciones largas"}},
+    {"primary-backup",
+     {"several keys, the field executed, the promise of not_primary, its hint and who promotes",
+      "varias claves, el campo executed, la promesa de not_primary, su hint y quién promueve"}},
+    {"raft",
+     {"commits among five nodes, messages of other terms, the logs of voters and the election timeout",
+      "las confirmaciones entre cinco nodos, los mensajes de otros mandatos, los registros de los votantes y el plazo de elección"}}};
+constexpr Correction kSkeletonCorrections[] = {
+    {"heartbeat",
+     {"a second crash, two crashes at once, a short silence and other settings",
+      "una segunda caída, dos caídas a la vez, un silencio corto y otros ajustes"}},
+    {"tsae",
+     {"the entries of third replicas, saved entries of others and the end of a session",
+      "las entradas de terceras réplicas, que se guarden las entradas ajenas y que la sesión termine"}},
+    {"strategy", {"a strategy without a role", "una estrategia sin rol"}}};
+
+UserText correction_in(std::span<const Correction> all, std::string_view name) {
+  const auto found = std::ranges::find(all, name, &Correction::name);
+  return found == all.end() ? UserText{} : say(kCorrected, found->tests);
+}
+
+}  // namespace
+
+UserText correction_of(const course::Lesson& lesson, const Key::Lesson& assigned) {
+  const auto* const program =
+      lesson.exercise ? std::get_if<course::Programming>(&lesson.exercise->kind) : nullptr;
+  if (program == nullptr) return {};
+  if (!assigned.has_stages) return correction_in(kSkeletonCorrections, program->skeleton);
+  const UserText lab = program->is_shipped_lab ? correction_in(kLabCorrections, program->lab) : UserText{};
+  return lab.empty() ? lab : say(kLimitGrows, lab);
+}
+
+}  // namespace netsplit::grading

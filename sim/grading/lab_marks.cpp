@@ -1,0 +1,198 @@
+#include "sim/grading/lab_marks.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <set>
+
+#include "sim/base/say.hpp"
+#include "sim/grading/packed_marks.hpp"
+#include "sim/labs/result.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::grading {
+namespace {
+
+constexpr Text kLabInDoubt{
+    "not marked, because the program and the lab do not fit together. Try the lab with your own solution: {}",
+    "sin calificar, porque el programa y la práctica no encajan. Pruebe la práctica con su propia solución: {}"};
+constexpr Text kWhichProgram{
+    "not marked: several files are whole programs: {}. Keep one, or name it {}",
+    "sin calificar: varios archivos son programas completos: {}. Deje solo uno o llámelo {}"};
+constexpr Text kOtherPrograms{"several files are whole programs: {}. The marked one is {}",
+                              "varios archivos son programas completos: {}. Se ha calificado {}"};
+constexpr Text kSeeFirstStage{"see stage 1", "vea la fase 1"};
+
+/// Each start can take 30 s.
+constexpr std::size_t kMostStartedFiles = 20;
+
+/// The result of one program.
+struct LabMarks {
+  /// One for each stage, or a single one that says why no stage counts.
+  std::vector<Mark> marks;
+  bool has_stages = false;
+  /// "Passed 2 of 5 stages."
+  UserText score{};
+};
+
+Mark unmarked(const UserText& why) { return {0, why, Mark::State::unmarked, why}; }
+
+bool has_skeleton_name(const std::string& file, const labs::Lab& lab) {
+  return std::filesystem::path(file).stem() == labs::skeleton_name(lab.name);
+}
+
+/// The files that declare a protocol. One with the skeleton's name comes first. Throws the error of the
+/// likeliest file if it has that name, or if no file starts.
+std::vector<std::string> whole_programs(const labs::Lab& lab, const std::vector<SourceFile>& files,
+                                        const Sandbox& sandbox) {
+  std::vector<const SourceFile*> candidates;
+  for (const SourceFile& file : files)
+    if (language_of(std::filesystem::path(file.path).extension().string()) != nullptr)
+      candidates.push_back(&file);
+  std::ranges::sort(candidates, std::greater(), [&](const SourceFile* file) {
+    return std::tuple(has_skeleton_name(file->path, lab), file->text.size(), std::string_view(file->path));
+  });
+  candidates.resize(std::min(candidates.size(), kMostStartedFiles));
+  std::vector<std::string> whole;
+  std::exception_ptr first_error;
+  for (const SourceFile* const file : candidates) try {
+      programs::start_programs({sandbox.command(file->path)}, {});
+      whole.push_back(file->path);
+    } catch (const BadInput&) {
+      if (whole.empty() && has_skeleton_name(file->path, lab)) throw;
+      if (!first_error) first_error = std::current_exception();
+    }
+  INVARIANT(!candidates.empty(), "a submission has a program");
+  if (whole.empty()) std::rethrow_exception(first_error);
+  return whole;
+}
+
+LabMarks stage_marks(const labs::Lab& lab, const labs::AttemptOptions& options) try {
+  const labs::Attempt attempt = labs::attempt(lab, options);
+  if (attempt.feedback && attempt.feedback->has_check_crashed) {
+    UserText verdict;
+    for (const UserText& sentence : attempt.feedback->verdict) verdict = joined(verdict, " ", sentence);
+    return {{unmarked(say(kLabInDoubt, short_failure(packed(verdict))))}};
+  }
+  LabMarks result{{}, true, attempt.score};
+  for (const labs::StageResult& stage : attempt.stages)
+    result.marks.push_back(
+        {stage.status == labs::StageResult::Status::passed ? 1.0 : 0.0, stage_feedback(stage, attempt, lab)});
+  Json& files = result.marks.front().feedback;
+  files[kResultEnding] = to_report_json(result_json(lab, attempt, options.language));
+  if (attempt.feedback)
+    for (const auto& [ending, text] : files_of(*attempt.feedback, options.language))
+      if (!text.empty()) files[ending] = text;
+  return result;
+} catch (const BadInput& error) {
+  UserText all;
+  for (const Problem& problem : error.problems().sorted()) all = joined(all, "; ", problem.message);
+  return {{unmarked(say(kLabInDoubt, short_failure(packed(all))))}};
+}
+
+/// Throws BadInput if no file starts.
+LabMarks marks_in_sandbox(const labs::Lab& lab, const std::vector<SourceFile>& files, const Sandbox& sandbox,
+                          labs::AttemptOptions options) {
+  const std::vector<std::string> whole = whole_programs(lab, files, sandbox);
+  std::vector<std::string> names;
+  names.reserve(whole.size());
+  for (const std::string& file : whole) names.push_back(shown(file, 80));
+  const std::string listed = fmt::to_string(fmt::join(names, ", "));
+  const auto is_named = [&](const std::string& file) { return has_skeleton_name(file, lab); };
+  if (whole.size() > 1 && std::ranges::count_if(whole, is_named) != 1)
+    return {{unmarked(
+        say(kWhichProgram, listed,
+            labs::skeleton_name(lab.name) + std::filesystem::path(whole[0]).extension().string()))}};
+  options.program = sandbox.command(whole.front());
+  LabMarks result = stage_marks(lab, options);
+  UserText& remark = result.marks.front().remark;
+  if (whole.size() > 1) remark = joined(remark, "; ", say(kOtherPrograms, listed, names.front()));
+  return result;
+}
+
+LabMarks lab_marks(const labs::Lab& lab, const std::vector<SourceFile>& files, std::uint64_t seed,
+                   const ProgramRules& rules) {
+  const Sandbox sandbox(files, rules, labs::allowed_seconds(lab));
+  const auto done = sandbox.run([&] {
+    const LabMarks result = marks_in_sandbox(lab, files, sandbox, {.seed = seed, .language = rules.language});
+    return Json{{"marks", packed_marks(result.marks)},
+                {"stages", result.has_stages},
+                {"score", packed(result.score)}};
+  });
+  if (const auto* const failure = std::get_if<Mark>(&done)) return {{*failure}};
+  const Json &json = std::get<Json>(done), &marks = *json.find("marks");
+  LabMarks result{{}, json.find("stages")->boolean(), unpacked(*json.find("score"))};
+  for (std::size_t m = 0; m < marks.items().size(); ++m) result.marks.push_back(unpacked_mark(marks, m));
+  return result;
+}
+
+/// The mark of a program without stages stands for all of them.
+std::vector<Mark> for_all_stages(Mark mark, const labs::Lab& lab, Language language) {
+  const auto points = mark.state == Mark::State::marked ? std::optional<std::int64_t>(0) : std::nullopt;
+  mark.feedback[kResultEnding] = to_report_json(result_without_runs(lab, points, mark.reason, language));
+  mark.remark = mark.reason;
+  std::vector<Mark> marks(lab.stages.size(), {0, say(kSeeFirstStage), mark.state});
+  marks.front() = std::move(mark);
+  return marks;
+}
+
+void check_interpreters(const std::vector<LabSubmission>& submissions, const ProgramRules& rules) {
+  std::set<std::string> extensions;
+  for (const LabSubmission& submission : submissions)
+    for (const SourceFile& file : submission.files)
+      extensions.insert(std::filesystem::path(file.path).extension().string());
+  for (const std::string& extension : extensions) check_interpreter(extension, rules);
+}
+
+}  // namespace
+
+Mark whole_lab_mark(const std::string& lab_file, const std::vector<SourceFile>& files, std::uint64_t seed,
+                    const ProgramRules& rules) {
+  const labs::Lab lab = labs::read_lab(lab_file);
+  const LabMarks result = lab_marks(lab, files, seed, rules);
+  if (!result.has_stages) return result.marks.front();
+  double earned = 0, all = 0;
+  for (std::size_t s = 0; s < lab.stages.size(); ++s) {
+    earned += result.marks[s].share * static_cast<double>(lab.stages[s].points);
+    all += static_cast<double>(lab.stages[s].points);
+  }
+  Mark whole{.share = earned / std::max(all, 1.0), .reason = result.score};
+  const auto failed = std::ranges::find(result.marks, 0.0, &Mark::share);
+  if (failed == result.marks.end()) return whole;
+  const auto stage = static_cast<std::size_t>(failed - result.marks.begin());
+  whole.reason = joined(whole.reason, fmt::format(" ✘ {} ", stage + 1),
+                        joined(lab.stages[stage].title, ". ", failed->reason));
+  whole.feedback = result.marks.front().feedback;
+  return whole;
+}
+
+Marks mark_lab(const labs::Lab& lab, const std::vector<LabSubmission>& submissions, std::uint64_t seed,
+               const ProgramRules& rules, const Crew& crew, std::optional<std::size_t> only) {
+  check_interpreters(submissions, rules);
+  const std::size_t first = only.value_or(0), count = only ? 1 : submissions.size();
+  const std::vector<Json> results = crew.map(count, [&](std::size_t task) {
+    const LabSubmission& own = submissions[first + task];
+    const LabMarks result =
+        own.files.empty() ? LabMarks{{unmarked(own.defect)}} : lab_marks(lab, own.files, seed, rules);
+    return packed_marks(result.has_stages ? result.marks
+                                          : for_all_stages(result.marks.front(), lab, rules.language));
+  });
+  Marks marks{.name = lab.name, .is_lab = true};
+  for (const labs::Stage& stage : lab.stages)
+    marks.items.push_back({marks.items.size() + 1, stage.title, static_cast<double>(stage.points)});
+  for (std::size_t i = 0; i < count; ++i) {
+    const LabSubmission& own = submissions[first + i];
+    Marks::Student student{.number = first + i + 1, .person = own.person, .remarks = own.remarks};
+    for (std::size_t s = 0; s < lab.stages.size(); ++s) {
+      student.marks.push_back(unpacked_mark(results[i], s));
+      student.points += student.marks.back().share * marks.items[s].points;
+    }
+    if (const UserText& remark = student.marks.front().remark; !remark.empty())
+      student.remarks.push_back(remark);
+    marks.students.push_back(std::move(student));
+  }
+  return marks;
+}
+
+}  // namespace netsplit::grading
