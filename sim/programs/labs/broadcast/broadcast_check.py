@@ -1,5 +1,6 @@
 """The rules of the lab broadcast."""
 
+from netsplit import SECOND
 from netsplit_check import Check, Objection, run, say
 
 
@@ -8,15 +9,15 @@ class BroadcastCheck(Check):
     fields = {"delivered": "list"}
 
     def start(self) -> None:
-        self.texts: list[str] = []
+        self.texts: dict[str, int] = {}  # the time of each broadcast
 
     def update(self) -> None:
         if self.command == "broadcast":
-            self.texts.append(self.arguments["text"])
+            self.texts[self.arguments["text"]] = self.now
 
     def check_once(self) -> Objection:
         for text in self.after.delivered:
-            if text not in self.texts:
+            if str(text) not in self.texts:
                 return say(
                     "Node {} delivers {}, which nobody broadcast.",
                     "El nodo {} entrega {}, que nadie difundió.",
@@ -30,6 +31,13 @@ class BroadcastCheck(Check):
     def check_kept(self) -> Objection:
         lost = [text for text in self.before.delivered if text not in self.after.delivered]
         return say("Node {} has forgotten {}.", "El nodo {} ha olvidado {}.", self.after.me, lost[0]) if lost else None
+
+    def check_in_time(self) -> Objection:
+        for text, time in self.texts.items():
+            if text in self.after.delivered and text not in self.before.delivered and self.now - time > 2 * SECOND:
+                values = self.after.me, text, (self.now - time) / SECOND
+                return say("Node {} delivers {} after {:.3f} s.", "El nodo {} entrega {} al cabo de {:.3f} s.", *values)
+        return None
 
     def check_complete(self) -> Objection:
         gaps = [(node.me, text) for text in self.texts for node in self.nodes if text not in node.delivered]

@@ -1,5 +1,7 @@
 """The rules of the lab primary-backup."""
 
+from collections import Counter
+
 from netsplit_check import Check, Objection, run, say
 
 
@@ -7,8 +9,21 @@ class PrimaryBackupCheck(Check):
     protocol = "my-primary-backup"
     fields = {"primary": "flag", "executed": "list"}
 
+    def start(self) -> None:
+        self.is_promoted = False
+
+    def update(self) -> None:
+        self.is_promoted = self.is_promoted or self.command == "promote"
+
+    def check_promoted(self) -> Objection:
+        if self.command == "promote" and not self.after.primary:
+            return say("Node {} has not set primary.", "El nodo {} no ha activado primary.", self.after.me)
+        if self.nodes[1].primary and not self.is_promoted:
+            return say("Node {} promotes itself.", "El nodo {} se promueve a sí mismo.", self.nodes[1].me)
+        return None
+
     def check_once(self) -> Objection:
-        twice = [operation for operation in self.after.executed if self.after.executed.count(operation) > 1]
+        twice = [operation for operation, count in Counter(map(str, self.after.executed)).items() if count > 1]
         if twice:
             return say(
                 "Node {} executes operation {} twice.", "El nodo {} ejecuta dos veces la operación {}.", self.after.me, twice[0]

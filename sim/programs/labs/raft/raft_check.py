@@ -1,5 +1,7 @@
 """The rules of the lab raft."""
 
+from typing import Any
+
 from netsplit_check import Check, Objection, run, say
 
 
@@ -12,12 +14,18 @@ class RaftCheck(Check):
         self.holders: dict[tuple[int, int], set[str]] = {}  # by index and term: all nodes that ever had the entry
         self.committed: list[object] = []
         self.committed_in: list[int] = []  # the term in which each entry was committed
+        self.leader_logs: dict[int, list[object]] = {}  # by term
+        self.candidate_logs: dict[tuple[int, str], tuple[int, int]] = {}  # the last term and the length, by term and candidate
 
     def update(self) -> None:
         node = self.after
         self.voters.setdefault((node.term, node.voted), set()).add(node.me)
         for index, (term, _value) in enumerate(node.log, 1):
             self.holders.setdefault((index, term), set()).add(node.me)
+        if node.leading:
+            self.leader_logs[node.term] = node.log
+        if node.voted == node.me:
+            self.candidate_logs.setdefault((node.term, node.me), end_of(node.log))
         self.news = node.log[len(self.committed) : max(node.commit, 0)]
         self.committed += self.news
         self.committed_in += [node.term] * len(self.news)
@@ -56,8 +64,41 @@ class RaftCheck(Check):
         old, new = self.before, self.after
         if old.leading and new.leading and new.log[: len(old.log)] != old.log:
             return self.blame("changes its log while it leads.", "altera su registro mientras es líder.")
+        if self.command == "propose" and not new.leading and new.log != old.log:
+            return self.blame("appends a proposal, but does not lead.", "añade una propuesta sin ser líder.")
         if self.command == "propose" and new.leading and [entry[0] for entry in new.log[len(old.log) :]] != [new.term]:
             return self.blame("must append one entry of its term.", "debe añadir una entrada de su mandato.")
+        return None
+
+    def check_keeps_entries(self) -> Objection:
+        old, new = self.before, self.after
+        if self.has_started or new.log[: len(old.log)] == old.log:
+            return None
+        index = next(index for index, entry in enumerate(old.log) if new.log[index : index + 1] != [entry])
+        # One step may follow the leaders of several terms. The entry then conflicts with one of them.
+        logs = [log for term, log in self.leader_logs.items() if old.term <= term <= new.term]
+        if all(log[index : index + 1] == [old.log[index]] for log in logs):
+            return self.blame(
+                "removes entry {}, {}, which conflicts with no entry of its leader.",
+                "quita la entrada {}, {}, que no está en conflicto con ninguna de su líder.",
+                index + 1,
+                old.log[index],
+            )
+        return None
+
+    def check_votes_for_recent(self) -> Objection:
+        old, new = self.before, self.after
+        candidate = self.candidate_logs.get((new.term, new.voted))
+        is_new_vote = (old.term, old.voted) != (new.term, new.voted) and not self.has_started
+        # A follower may note the leader of its term as its vote. That elects nobody.
+        if is_new_vote and candidate and new.term not in self.leader_logs and candidate < min(end_of(old.log), end_of(new.log)):
+            return self.blame(
+                "votes for node {}, whose log has the last term {} and the length {}. Its own has {} and {}.",
+                "vota al nodo {}, cuyo registro tiene el último mandato {} y la longitud {}. El suyo tiene {} y {}.",
+                new.voted,
+                *candidate,
+                *end_of(new.log),
+            )
         return None
 
     def check_logs_match(self) -> Objection:
@@ -119,6 +160,13 @@ class RaftCheck(Check):
                 )
         return None
 
+    def check_leader_commits(self) -> Objection:
+        for node in self.nodes:
+            if node.leading and node.commit < len(node.log) and node.log[-1][0] == node.term:
+                values = node.me, node.commit, len(node.log)
+                return say("Node {} has committed {} of {} entries.", "El nodo {} ha confirmado {} de {} entradas.", *values)
+        return None
+
     def check_replicated(self) -> Objection:
         for leader in self.nodes:
             late = [node for node in self.nodes if node.commit < len(leader.log)]
@@ -129,6 +177,11 @@ class RaftCheck(Check):
 
     def blame(self, english: str, spanish: str, *values: object) -> Objection:
         return say("Node {} " + english, "El nodo {} " + spanish, self.after.me, *values)
+
+
+def end_of(log: list[Any]) -> tuple[int, int]:
+    """Returns the last term and the length. A greater pair is more up to date."""
+    return log[-1][0] if log else 0, len(log)
 
 
 run(RaftCheck)

@@ -9,6 +9,7 @@ class TsaeCheck(Check):
 
     def start(self) -> None:
         self.authors: dict[str, str] = {}  # by text, in the order of the writes
+        self.first_numbers: dict[str, int] = {}  # by author: 0 or 1
 
     def update(self) -> None:
         if self.command == "write":
@@ -24,6 +25,21 @@ class TsaeCheck(Check):
                 values = author.me, written, self.after.me, applied
                 return say(
                     "Node {} wrote {}, but node {} applied {}.", "El nodo {} escribió {}, pero el nodo {} aplicó {}.", *values
+                )
+        return None
+
+    def check_numbered(self) -> Objection:
+        for author, number, text in self.after.log:
+            earlier = [one for one, name in self.authors.items() if name == author]
+            first = self.first_numbers.setdefault(author, 0 if number == 0 else 1) if text in earlier else 0
+            if text not in earlier or number != first + earlier.index(text):
+                return say(
+                    "Node {} keeps the entry {}, and node {} wrote {}.",
+                    "El nodo {} guarda la entrada {}, y el nodo {} escribió {}.",
+                    self.after.me,
+                    [author, number, text],
+                    author,
+                    earlier,
                 )
         return None
 

@@ -1,0 +1,201 @@
+#!/usr/bin/env python3
+"""Tests `grade --lab`, and the output of `lab` for autograders. Usage: PROGRAM [TEST]"""
+import csv
+import io
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+import xml.etree.ElementTree as ElementTree
+import zipfile
+from pathlib import Path
+
+from rules import solution
+
+ROOT = Path(__file__).resolve().parents[2]
+PROGRAM = str(Path(sys.argv.pop(1)).resolve())
+HAS_BWRAP = subprocess.run("bwrap --unshare-all --ro-bind / / --dev /dev true", shell=True, capture_output=True).returncode == 0
+
+RIGHT = solution("cart")
+SAME_TAGS = RIGHT.replace("{self.me}", "")  # fails stage 1
+LOCAL_REMOVALS = RIGHT.replace("self.removed |= removed", "pass")  # fails stage 2
+SPLIT = {
+    "src/main.py": "from cart_logic import MyCart\nfrom netsplit import run\nopen('notes.txt')\nrun(MyCart)\n",
+    "src/cart_logic.py": RIGHT.replace("run(MyCart)", ""),
+    "src/notes.txt": "notes",
+    "src/netsplit.py": "raise SystemExit('an old copy')",
+    ".venv/bin/my_cart.py": "raise SystemExit",
+    "report.pdf": "%PDF\0",
+}
+
+
+def zipped(files):
+    packed = io.BytesIO()
+    with zipfile.ZipFile(packed, "w") as archive:
+        for name, content in files.items():
+            archive.writestr(name, content)
+    return packed.getvalue()
+
+
+def rows_of(path):
+    with open(path, encoding="utf-8-sig", newline="") as file:
+        return list(csv.DictReader(file))
+
+
+class Case(unittest.TestCase):
+    def setUp(self):
+        """The lab `short` has the first two stages of the cart, with 2 and 3 points."""
+        self.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        shutil.copytree(ROOT / "sim/programs/labs/cart", self.home / "short")
+        lab = json.loads((self.home / "short/lab.json").read_text())
+        lab["stages"] = [
+            {**stage, "runs": 1, "cases": stage["cases"][:1], "points": n} for n, stage in enumerate(lab["stages"][:2], 2)
+        ]
+        self.write({"short/lab.json": json.dumps(lab)})
+
+    def write(self, files, folder="."):
+        for name, content in files.items():
+            path = self.home / folder / name
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(content.encode() if isinstance(content, str) else content)
+
+    def netsplit(self, *words, code=0):
+        environment = {**os.environ, "NETSPLIT_HOME": str(ROOT), "LC_ALL": "C.UTF-8"}
+        done = subprocess.run([PROGRAM, *map(str, words)], cwd=self.home, env=environment, text=True, capture_output=True)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done
+
+
+class Folders(Case):
+    def grade(self, place, *flags):
+        done = self.netsplit("grade", place, "--lab", "short", *flags, *([] if HAS_BWRAP else ["--no-sandbox"]))
+        self.printed, self.progress = " ".join(done.stdout.split()), done.stderr
+        return {row["name"]: row["points"] for row in rows_of(self.home / "in-marks/marks.csv")}
+
+    def test_thirty_programs_are_marked_with_one_command(self):
+        files = {f"student-{n}.py": [RIGHT, SAME_TAGS, LOCAL_REMOVALS][n % 3] for n in range(17)}
+        expected = {f"student-{n}": "502"[n % 3] for n in range(17)}
+        for name, content, points in (
+            ("empty.py", " \n", ""),
+            ("gopher.go", "package main", ""),
+            ("broken.py", "def (", "0"),
+            ("ana.py", RIGHT, "5"),
+            ("ana (1).py", LOCAL_REMOVALS, "2"),
+            ("=Muñoz.PY", ("# Muñoz\n" + RIGHT).replace("\n", "\r\n").encode("utf-16"), "5"),
+            ("alchemist.exs", solution("cart", extension="exs"), "5"),
+            ("misnamed.py", RIGHT.replace('"my-cart"', '"cart"'), ""),
+            ("packed.zip", zipped(SPLIT), "5"),
+            # Its handler never returns, so the command takes long enough to print its progress.
+            ("endless.py", RIGHT.replace("self.count += 1", "while True: pass"), "0"),
+        ):
+            files[name] = content
+            expected[("'" if name[0] == "=" else "") + Path(name).stem] = points
+        self.write(files, "in")
+        self.write(SPLIT, "in/team 1")
+        self.write({"my_cart.py": LOCAL_REMOVALS, "old.py": RIGHT}, "in/team 2")
+        self.write({"first.py": LOCAL_REMOVALS, "second.py": RIGHT}, "in/team 3")
+        expected.update({"team 1": "5", "team 2": "2", "team 3": ""})
+
+        self.assertEqual((self.grade("in"), len(expected)), (expected, 30))
+        self.assertRegex(self.progress, r"Marked \d+ of 30 programs")
+        for remark in '"empty.py" is empty', 'The submission has "gopher.go"', '"ana (1).py" has the same name', "SyntaxError":
+            self.assertIn(remark, self.printed)
+        feedback = {file.name: file.read_text() for file in (self.home / "in-marks/feedback").iterdir()}
+        self.assertIn("should not show tea", feedback["student-2.txt"])
+        self.assertIsNone(json.loads(feedback["empty.result.json"])["points"])
+        seed = (self.home / "in-marks/seed.txt").read_text()
+        self.assertNotIn(seed[:10], "".join(feedback.values()))
+        self.grade("in", "--student", "student 2")
+        self.assertIn("student-2: 2 of 5 points", self.printed)
+        self.assertEqual((self.home / "in-marks/feedback/student-2.txt").read_text(), feedback["student-2.txt"])
+
+    def worksheet(self, people):
+        rows = [f"Participant {number},{name},{group},,10" for number, name, group in people]
+        self.write({"sheet.csv": "\n".join(["Identifier,Full name,Group,Grade,Maximum Grade", *rows])})
+
+    def moodle_grades(self):
+        return [row["Grade"] for row in rows_of(self.home / "in-marks/moodle.csv")]
+
+    def test_moodles_zip_file_fills_its_worksheet(self):
+        files = {
+            "Wei Zhang_1_assignsubmission_file/my_cart.py": RIGHT,
+            "Wei Zhang_2_assignsubmission_file_/cart.py": LOCAL_REMOVALS,
+            "Wei Zhang_2_assignsubmission_onlinetext_/onlinetext.html": "<p>Hello</p>",
+            "Ana Ruiz_3_assignsubmission_file_work.zip": zipped({**SPLIT, "../../escape.py": ""}),
+            "Al King_4_assignsubmission_file/cart.docx": "PK\0",
+        }
+        self.write({"in.zip": zipped(files)})
+        self.worksheet((n, name, "") for n, name in enumerate(["Wei Zhang", "Wei Zhang", "Ana Ruiz", "Al King", "Eva Gil"], 1))
+        self.grade("in.zip", "--moodle", "sheet.csv")
+        self.assertEqual(self.moodle_grades(), ["10.00", "4.00", "10.00", "", ""])
+        self.assertIn("Eva Gil is in the worksheet, but has no program", self.printed)
+        self.assertNotIn("same name", self.printed)
+
+    def test_a_group_gets_one_grade_although_its_number_is_that_of_a_student(self):
+        files = {"Red_3_assignsubmission_file/a.py": RIGHT, "Blue_1_assignsubmission_file/a.py": LOCAL_REMOVALS}
+        self.write({"in.zip": zipped({"course/" + name: text for name, text in files.items()})})
+        self.worksheet([(1, "Ana Ruiz", "Red"), (2, "Al King", "Red"), (3, "Eva Gil", "Blue")])
+        self.grade("in.zip", "--moodle", "sheet.csv")
+        self.assertEqual(self.moodle_grades(), ["10.00", "10.00", "4.00"])
+
+    def test_the_marks_are_no_student_and_a_program_cannot_read_the_seed(self):
+        self.write({"ana.py": RIGHT, "spy.py": f"open({str(self.home / 'in/marks/seed.txt')!r})\n" + RIGHT}, "in")
+        for _ in range(2):
+            self.netsplit("grade", "in", "--lab", "short", "-o", "in/marks", *([] if HAS_BWRAP else ["--no-sandbox"]))
+        is_confined = HAS_BWRAP or os.geteuid() == 0
+        self.assertEqual([row["points"] for row in rows_of(self.home / "in/marks/marks.csv")], ["5", "0" if is_confined else "5"])
+
+
+class Autograders(Case):
+    def test_json_and_junit_have_each_stage(self):
+        self.write({"mine.py": LOCAL_REMOVALS})
+        result = json.loads(
+            self.netsplit("lab", "cart", "--program", "python3 mine.py", "--json", "--junit", "r.xml", code=1).stdout
+        )
+        self.assertEqual((result["points"], result["max-points"]), (1, 5))
+        self.assertEqual([stage["status"] for stage in result["stages"]], ["passed", "failed"] + ["not-run"] * 3)
+        self.assertRegex(result["stages"][1]["feedback"], "should not show tea.*Hint")
+        self.assertIn("command remove", result["stages"][1]["events"])
+        self.assertEqual(list(self.home.glob("*.failure.*")), [])
+        cases = ElementTree.parse(self.home / "r.xml").findall(".//testcase")
+        self.assertEqual([[part.tag for part in case] for case in cases], [[], ["failure"]] + [["skipped"]] * 3)
+        self.assertIn(result["stages"][1]["events"], cases[1][0].text)
+
+    def test_the_scripts_for_gradescope_write_its_results(self):
+        self.assertIn("has not run on Gradescope", " ".join(self.netsplit("lab", "short", "--gradescope", "made").stdout.split()))
+        # A ZIP file may lose the modes of its files.
+        top = self.home / "autograder"
+        shutil.copytree(self.home / "made", top / "source", copy_function=shutil.copyfile)
+        shutil.copy(self.home / "made/run_autograder", top)
+        shutil.rmtree(self.home / "short")
+        self.home.chmod(0o755)
+        bare = {"PATH": "/usr/sbin:/usr/bin:/bin"}
+        subprocess.run(["bash", top / "source/setup.sh"], env=bare, check=True)
+        spy = f"open({str(top / 'source/seed.txt')!r})\n" + RIGHT
+        for files, scores, says in (
+            (SPLIT, [2, 3], "Passed 2 of 2"),
+            ({"my_cart.py": LOCAL_REMOVALS}, [2, 0], "should not show tea"),
+            ({"main.go": "package main"}, [0, 0], "not marked"),
+            *([({"my_cart.py": spy}, [0, 0], "PermissionError")] if os.geteuid() == 0 else []),
+        ):
+            shutil.rmtree(top / "submission", ignore_errors=True)
+            self.write(files, "autograder/submission")
+            subprocess.run([top / "run_autograder"], env=bare, check=True, capture_output=True)
+            results = json.loads((top / "results/results.json").read_text())
+            self.assertEqual([(test["score"], test["max_score"]) for test in results["tests"]], list(zip(scores, [2, 3])))
+            self.assertEqual(results["score"], sum(scores))
+            self.assertIn(says, json.dumps(results))
+
+    def test_an_autograder_replaces_only_an_earlier_one_and_keeps_its_seed(self):
+        self.assertIn("has other files", self.netsplit("lab", "cart", "--gradescope", "short", code=2).stderr)
+        seeds = set()
+        for _ in range(2):
+            self.netsplit("lab", "cart", "--gradescope", "made")
+            seeds.add((self.home / "made/seed.txt").read_text())
+        self.assertEqual(len(seeds), 1)
+
+
+unittest.main()
