@@ -78,6 +78,7 @@ CART = [
     Mistake("Spread the additions to all replicas", "add", "self.added.update(added)", "pass"),
     Mistake("exactly the tags that its replica shows", "remove", "self.cart.get(item, []))", "self.cart.get(item, [])[:1])"),
     Mistake("for the item", "remove", "self.cart.get(item, []))", "self.added)"),
+    Mistake("shows for the item", "remove", "self.cart.get(item, []))", "tag for tag, one in self.added.items() if item in one)"),
     Mistake("There may be none", "remove", "self.cart.get(item, []))", "self.cart.get(item) or self.added)"),
     Mistake("Spread the removals too", "remove", "self.removed |= removed", "pass"),
     Mistake("A removed tag must never return", "loss", "self.removed |= removed", "self.removed = removed"),
@@ -158,7 +159,7 @@ PRIMARY_BACKUP = [
         design="ticks",
     ),
     Mistake("`hint` names the other server", "serve", "hint=self.others[0]", "hint=self.me"),
-    Mistake("The backup answers each request in this way", "serve", REFUSAL, "return None"),
+    Mistake("The backup must not leave a request unanswered", "serve", REFUSAL, "return None"),
     Mistake(
         "After 300 ms without an answer",
         "failover",
@@ -227,6 +228,13 @@ PRIMARY_BACKUP = [
     Mistake("or lose a confirmed write", "mistake", "        if self.primary:\n            return\n", ""),
     Mistake("node a may still run", "late", "execute(until, ", "execute(len(self.log), "),
     Mistake("forget neither a write", "storm", "data=self.data, ", "", design="ticks"),
+    Mistake(
+        "Survive crashes",
+        "storm",
+        "number=self.number, batch=self.batch)",
+        "number=self.number * (not self.primary))",
+        design="ticks",
+    ),
     Mistake("nor its promotion", "storm", "self.save(promoted=True)", "pass"),
 ]
 
@@ -244,6 +252,10 @@ RAFT = [
     Mistake("A node votes once per term", "votes", " and self.voted in (None, peer)", ""),
     Mistake("The votes of a majority", "votes", "len(set(self.votes))", "len(self.votes)"),
     Mistake("make a leader", "failover", MAJORITY, "len(set(self.votes)) >= len(self.nodes) - 1"),
+    Mistake("It never falls while the node runs", "leaders", "max(self.commit, min(commit, end))", "min(commit, end)"),
+    Mistake(
+        "A node that hears no leader", "leaders", "            if self.leading:\n                self.wait_for_leader()\n", ""
+    ),
     Mistake("whose heartbeats then prevent further elections", "election", '"100ms"', '"700ms"'),
     Mistake(
         "must have a leader 4 s after",

@@ -35,6 +35,8 @@ def replay(handle: Callable[[Json], None]) -> None:
     for line in events:
         event = {**line["event"], "id": 1}
         _show(f"{line['time']:>9}  {_heading(node, event)}")
+        if event["on"] == "start" and line is not events[0]:
+            print(" " * 14 + "The node has crashed, and has only its saved values.")
         _Step.effects = []
         if line is events[-1]:
             print(f"This is the last event of node {node}. It has self.now == {event['now']}.")
