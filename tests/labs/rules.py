@@ -59,6 +59,14 @@ BROADCAST = [
         "texts: list[str]) -> None:\n        self.deliver(texts)",
         "texts, own):\n        self.deliver(texts); [self.on_ack(one, set(texts) - set(own)) for one in self.others]",
     ),
+    Mistake(
+        "The sender may reach only one node",
+        "relay",
+        "self.known[peer].update(texts)",
+        'self.known[peer].update(texts)\n        if all(known >= set(self.delivered) for known in self.known.values()):\n            self.cancel("resend")',
+        "self.deliver([text])",
+        'self.deliver([text]); self.every("500ms", "resend")',
+    ),
     Mistake("20 texts come within 2 s", "budget", "texts=news)", "texts=news[:1])"),
     Mistake("300 messages", "budget", SEND_NEWS, '[self.send(peer, "texts", texts=[text]) for text in news]'),
     Mistake(
@@ -67,7 +75,7 @@ BROADCAST = [
     Mistake(
         "must go on spreading all texts that it has", "storm", "{peer: set() for peer", "{peer: set(self.delivered) for peer"
     ),
-    Mistake("`delivered` must be as it was", "storm", "self.save(delivered=self.delivered)", "pass"),
+    Mistake("`delivered` must have the same texts", "storm", "self.save(delivered=self.delivered)", "pass"),
 ]
 
 CART = [
@@ -116,6 +124,15 @@ TSAE = [
     Mistake("append it to the log", "sessions", "self.log.append([author, number, text])", "pass"),
     Mistake("sends only the entries that the other one lacks", "sessions", " " + MISSING, ""),
     Mistake("once, and in their order", "loss", IS_NEXT, "[author, number, text] not in self.log"),
+    Mistake("only the entries", "sessions", MISSING, MISSING + " or entry[0] not in (self.me, peer)"),
+    Mistake(
+        "in their order",
+        "sessions",
+        "in news:",
+        "in sorted(news, key=lambda entry: str(entry[1])):",
+        IS_NEXT,
+        "number > self.summaries[self.me][author]",
+    ),
     Mistake("Never send `content`", "purge", "first=True)", "first=[self.content])"),
     Mistake("and no sooner", "purge", "if any(", "if all("),
     Mistake(
@@ -256,6 +273,7 @@ RAFT = [
     Mistake(
         "A node that hears no leader", "leaders", "            if self.leading:\n                self.wait_for_leader()\n", ""
     ),
+    Mistake("prevent further elections", "log", "if self.see(term):\n", "if self.see(term) and not entries:\n"),
     Mistake("whose heartbeats then prevent further elections", "election", '"100ms"', '"700ms"'),
     Mistake(
         "must have a leader 4 s after",
