@@ -93,6 +93,9 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
   known.insert("name-twice 5");
   // The path shows the cut that made two writes concurrent. The later write would win without it too.
   known.insert("shopping-list 4 fails alike without cut");
+  // The refusal names the crash that blocks the leader. Without the crash, the singleton has no reason to
+  // move.
+  known.insert("nobody-downs 1 fails alike without oldest");
   std::set<std::string> expected;
   for (const std::string& gap : known)
     if (netsplit::tests::sweeps_all() || swept.contains(gap.substr(0, gap.find(' ')))) expected.insert(gap);
