@@ -106,12 +106,10 @@ Line line_of(const Happening& happening, const Recording& recording, const Story
 
 /// The nodes that crash or pause, and whose group never sends or receives.
 NodeSet idle_victims(const Recording& recording) {
-  const NodeSet idle = idle_nodes(recording);
-  const bool is_silent = recording.flights.empty() && recording.is_over && !recording.is_cut_short;
+  const NodeSet silent = silent_nodes(recording);
   NodeSet victims;
   for (const Band& band : recording.bands)
-    if ((band.kind == Band::Kind::crashed || band.kind == Band::Kind::paused) &&
-        (is_silent || contains(idle, band.node)))
+    if ((band.kind == Band::Kind::crashed || band.kind == Band::Kind::paused) && contains(silent, band.node))
       victims = set_union(victims, NodeSet{band.node});
   return victims;
 }

@@ -17,9 +17,9 @@
 
 namespace netsplit::gui {
 
-NodeSet idle_nodes(const Recording& recording) {
+NodeSet silent_nodes(const Recording& recording) {
   const Blueprint& blueprint = *recording.blueprint;
-  if (!recording.is_over || recording.is_cut_short || recording.flights.empty()) return {};
+  if (!recording.is_over || recording.is_cut_short) return {};
   std::vector<bool> takes_part(blueprint.scenario.groups.size());
   for (const Flight& flight : recording.flights)
     for (const NodeId node : {flight.from, flight.to})
@@ -29,6 +29,10 @@ NodeSet idle_nodes(const Recording& recording) {
   for (std::uint32_t n = 0; n < blueprint.scenario.node_count(); ++n)
     if (!takes_part[blueprint.group_of[n].index()]) idle.push_back(NodeId{n});
   return idle;
+}
+
+NodeSet idle_nodes(const Recording& recording) {
+  return recording.flights.empty() ? NodeSet{} : silent_nodes(recording);
 }
 
 namespace scenes {

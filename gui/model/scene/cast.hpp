@@ -14,6 +14,8 @@
 namespace netsplit::gui {
 
 /// The nodes of the groups that never send or receive. Empty unless the whole run is on record.
+NodeSet silent_nodes(const Recording& recording);
+/// The same, but empty for a run without any message. A scene dims these nodes.
 NodeSet idle_nodes(const Recording& recording);
 
 namespace scenes {

@@ -70,10 +70,11 @@ async function showBuilder() {
   showTools();
   showNotice();
   showDifference();
-  showForm();
+  const form = showForm();
   runEndings();
   showEndings();
   layOut();
+  await form;
 }
 
 /** The rows of the time bar. One is kept free for the slow track, so that the scene does not move. */

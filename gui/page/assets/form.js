@@ -69,7 +69,6 @@ async function openSection(id) {
   if (id.startsWith("step:")) gesture.chosen.clear();
   openSections.add(id);
   await showBuilder();
-  await showForm();
   const [head] = document.getElementsByName(id);
   head?.scrollIntoView({ block: "center" });
   return head;
