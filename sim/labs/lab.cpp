@@ -3,13 +3,12 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/csv.hpp"
 #include "sim/course/reader.hpp"
 #include "sim/hunt/edit/tree.hpp"
+#include "sim/labs/limits.hpp"
 #include "sim/programs/load.hpp"
-#include "sim/scenario/reader.hpp"
 
 namespace netsplit::labs {
 namespace {
@@ -28,21 +27,8 @@ constexpr Text kMeantToFail{"an expectation of a stage cannot have \"fails\"",
 constexpr Text kNameHelp{"a name in kebab-case", "un nombre en kebab-case"};
 constexpr Text kUntilHelp{"the time by which all faults end", "el instante en que terminan todos los fallos"};
 constexpr Text kScaleHelp{"the usual timeout of a solution", "el plazo de espera habitual de una solución"};
-constexpr Text kGrowingLimit{
-    "A run may have {0} events for each node and simulated second, and at least {1}. Each message and each timer that fires is one event, so a tick of 10 ms fits.",
-    "Una ejecución puede tener {0} eventos por nodo y segundo simulado, y como mínimo {1}. Cada mensaje y cada temporizador que vence es un evento, así que cabe un tic de 10 ms."};
-constexpr Text kFixedLimit{
-    "A run may have {0} events. Each message and each timer that fires is one event.",
-    "Una ejecución puede tener {0} eventos. Cada mensaje y cada temporizador que vence es un evento."};
-constexpr Text kLabLimits{
-    "{0}\n**Limits.** {1} A handler may compute for 5 s. When a teacher marks your program, it gets 1 GB of memory, and {2} s of processor time for each stage.\n",
-    "{0}\n**Límites.** {1} Un manejador puede calcular durante 5 s. Al calificarse, su programa dispone de 1 GB de memoria y de {2} s de procesador por fase.\n"};
 
-constexpr std::size_t kLargestLabFile = 1'000'000;
-constexpr std::int64_t kMostStageRuns = 100'000, kMostStagePoints = 1000, kMostRunEvents = 1'000'000;
-/// For each node and simulated second. Two timers of 10 ms fit, with the messages of a heartbeat.
-constexpr std::int64_t kEventsPerSecond = 250;
-constexpr std::int64_t kLeastRunEvents = 10'000;
+constexpr std::int64_t kMostStageRuns = 100'000, kMostStagePoints = 1000;
 
 std::string text_beside(course::FileReader& reader, const Spot& spot, const std::string& name) {
   auto text = course::saved_text(reader.beside(name), kLargestLabFile);
@@ -101,25 +87,6 @@ Json stage_tree(course::FileReader& reader, const ObjectReader& object, const Ob
       timeline.push(json_or_text(to_json_text(step.json())));
   });
   return tree;
-}
-
-/// The default limit of a run. It needs no program, because it reads only the length and the names of the
-/// nodes.
-std::uint64_t growing_limit(const Json& tree) {
-  Json bare = Json::object();
-  for (const char* key : {"length", "nodes"})
-    if (const Json* const value = tree.find(key)) bare.add(key, *value);
-  if (bare["nodes"].is_object())
-    for (JsonMember& group : bare["nodes"].members())
-      if (group.value.is_object()) group.value.add("stack", Json::array());
-  // The stage reports these errors when it runs.
-  Problems ignored;
-  const auto scenario = read_despite_errors(bare, "", Registry(), {}, ignored);
-  if (!scenario) return kLeastRunEvents;
-  const std::int64_t seconds =
-      std::min(std::chrono::ceil<std::chrono::seconds>(scenario->length).count(), kMostRunEvents);
-  return static_cast<std::uint64_t>(
-      std::clamp(seconds * scenario->node_count() * kEventsPerSecond, kLeastRunEvents, kMostRunEvents));
 }
 
 Stage::Storm read_storm(course::FileReader& reader, const Spot& spot) {
@@ -185,21 +152,6 @@ class PartReader {
   const Lab& lab_;
 };
 
-/// Adds the part's scenario to `files`, which begin with the `checks`.
-Json standalone_part(const Stage& part, const std::vector<std::string>& checks,
-                     std::vector<std::pair<std::string, std::string>>& files) {
-  files.emplace_back(fmt::format("stage-{}.json", files.size() + 1), to_json_text(part.tree));
-  Json keys{{"runs", part.runs}, {"scenario", files.back().first}};
-  if (const auto check = std::ranges::find(checks, part.check); check != checks.end())
-    keys.add("check", files[static_cast<std::size_t>(check - checks.begin())].first);
-  if (part.storm)
-    keys["storm"] = {{"until", hunt::text_of_time(part.storm->until)},
-                     {"scale", hunt::text_of_time(part.storm->scale)}};
-  return keys;
-}
-
-Json in_two_languages(const UserText& text) { return {{"en", text.en}, {"es", text.es}}; }
-
 }  // namespace
 
 std::vector<const Stage*> Stage::parts() const {
@@ -236,25 +188,6 @@ std::string skeleton_name(std::string_view lab) {
   return name;
 }
 
-UserText basics(const Lab& lab) {
-  const auto text = [](const char* name) {
-    return course::saved_text(programs::programs_folder() + "/labs/" + name, kLargestLabFile).value_or("");
-  };
-  const UserText events = lab.most_events
-                              ? say(kFixedLimit, count_text(static_cast<std::int64_t>(*lab.most_events)))
-                              : say(kGrowingLimit, kEventsPerSecond, count_text(kLeastRunEvents));
-  return say(kLabLimits, UserText{text("basics.md"), text("basico.md")}, events, allowed_seconds(lab) / 2);
-}
-
-int allowed_seconds(const Lab& lab) {
-  // A slow machine handles about five times as many events in a second.
-  constexpr std::uint64_t kEventsInSecond = 2500, kLeast = 600, kMost = 7200, kStep = 200;
-  std::uint64_t events = 0;
-  for (const Stage& stage : lab.stages)
-    for (const Stage* const part : stage.parts()) events += part->runs * part->most_events;
-  return static_cast<int>(std::clamp((events / kEventsInSecond / kStep + 1) * kStep, kLeast, kMost));
-}
-
 Lab read_lab(const std::string& file) {
   Problems problems;
   const auto tree = read_json_file(file, problems);
@@ -288,24 +221,6 @@ Lab read_lab(const std::string& file) {
   if (lab.stages.empty()) reader.error(root, say(kNoStages));
   if (problems.has_errors()) throw BadInput(std::move(problems));
   return lab;
-}
-
-std::vector<std::pair<std::string, std::string>> standalone_files(const Lab& lab) {
-  std::vector<std::pair<std::string, std::string>> files;
-  const std::vector<std::string> checks = lab.checks();
-  for (const std::string& check : checks)
-    files.emplace_back(fmt::format("check-{}.py", files.size() + 1),
-                       course::saved_text(check, kLargestLabFile).value_or(""));
-  Json whole{{"name", lab.name}, {"title", in_two_languages(lab.title)}};
-  if (lab.most_events) whole.add("max-events", *lab.most_events);
-  for (const Stage& stage : lab.stages) {
-    Json keys = standalone_part(stage, checks, files);
-    keys.add("name", stage.name).add("title", in_two_languages(stage.title)).add("points", stage.points);
-    for (const Stage& one : stage.cases) keys["cases"].push(standalone_part(one, checks, files));
-    whole["stages"].push(std::move(keys));
-  }
-  files.emplace_back("lab.json", to_json_text(whole));
-  return files;
 }
 
 }  // namespace netsplit::labs

@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
 #include "sim/base/text.hpp"
@@ -54,6 +53,9 @@ struct Lab {
   std::vector<std::string> checks() const;
 };
 
+/// Limits a task and a check. Unit: bytes.
+inline constexpr std::size_t kLargestLabFile = 1'000'000;
+
 /// From the easiest to the hardest.
 inline constexpr std::string_view kShippedLabs[] = {"broadcast", "cart", "tsae", "primary-backup", "raft"};
 
@@ -61,17 +63,8 @@ inline constexpr std::string_view kShippedLabs[] = {"broadcast", "cart", "tsae",
 std::string shipped_lab(std::string_view name);
 /// The name of a shipped lab's skeleton, without its extension. It lies beside the lab's file.
 std::string skeleton_name(std::string_view lab);
-/// The summary of a node's actions and of the limits, which follows the task. Markup.
-UserText basics(const Lab& lab);
-
-/// The real time that a program gets for all stages when it is marked. Half of it may be processor time of
-/// one process. It grows with the events that the runs may have. Unit: seconds.
-int allowed_seconds(const Lab& lab);
 
 /// Starts no program. Throws BadInput.
 Lab read_lab(const std::string& file);
-/// The lab without its task, as the names and texts of the files of one folder. Its own folder may also hold
-/// a solution.
-std::vector<std::pair<std::string, std::string>> standalone_files(const Lab& lab);
 
 }  // namespace netsplit::labs

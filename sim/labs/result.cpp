@@ -62,7 +62,7 @@ Json result_without_runs(const Lab& lab, std::optional<std::int64_t> points, con
   for (const Stage& stage : lab.stages) none.most_points += stage.points;
   Json result = result_json(lab, none, language).add("points", points ? Json(*points) : Json());
   for (std::size_t stage = 0; stage < lab.stages.size(); ++stage)
-    result["stages"].push(stage_json(lab, {stage}, "", language));
+    result["stages"].push(stage_json(lab, {stage}, reason.in(language), language));
   return result;
 }
 

@@ -7,7 +7,8 @@
 #include "gui/page/replay_json.hpp"
 #include "sim/course/csv.hpp"
 #include "sim/course/markup.hpp"
-#include "sim/labs/lab.hpp"
+#include "sim/labs/limits.hpp"
+#include "sim/labs/standalone.hpp"
 #include "sim/programs/load.hpp"
 
 namespace netsplit::gui {

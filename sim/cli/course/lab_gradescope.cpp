@@ -10,6 +10,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/cli/course/lab_parts.hpp"
+#include "sim/labs/standalone.hpp"
 #include "sim/programs/load.hpp"
 #include "sim/trace/output_file.hpp"
 

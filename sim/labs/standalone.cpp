@@ -1,0 +1,46 @@
+#include "sim/labs/standalone.hpp"
+
+#include <algorithm>
+
+#include "sim/course/csv.hpp"
+#include "sim/hunt/edit/tree.hpp"
+
+namespace netsplit::labs {
+namespace {
+
+/// Adds the part's scenario to `files`, which begin with the `checks`.
+Json standalone_part(const Stage& part, const std::vector<std::string>& checks,
+                     std::vector<std::pair<std::string, std::string>>& files) {
+  files.emplace_back(fmt::format("stage-{}.json", files.size() + 1), to_json_text(part.tree));
+  Json keys{{"runs", part.runs}, {"scenario", files.back().first}};
+  if (const auto check = std::ranges::find(checks, part.check); check != checks.end())
+    keys.add("check", files[static_cast<std::size_t>(check - checks.begin())].first);
+  if (part.storm)
+    keys["storm"] = {{"until", hunt::text_of_time(part.storm->until)},
+                     {"scale", hunt::text_of_time(part.storm->scale)}};
+  return keys;
+}
+
+Json in_two_languages(const UserText& text) { return {{"en", text.en}, {"es", text.es}}; }
+
+}  // namespace
+
+std::vector<std::pair<std::string, std::string>> standalone_files(const Lab& lab) {
+  std::vector<std::pair<std::string, std::string>> files;
+  const std::vector<std::string> checks = lab.checks();
+  for (const std::string& check : checks)
+    files.emplace_back(fmt::format("check-{}.py", files.size() + 1),
+                       course::saved_text(check, kLargestLabFile).value_or(""));
+  Json whole{{"name", lab.name}, {"title", in_two_languages(lab.title)}};
+  if (lab.most_events) whole.add("max-events", *lab.most_events);
+  for (const Stage& stage : lab.stages) {
+    Json keys = standalone_part(stage, checks, files);
+    keys.add("name", stage.name).add("title", in_two_languages(stage.title)).add("points", stage.points);
+    for (const Stage& one : stage.cases) keys["cases"].push(standalone_part(one, checks, files));
+    whole["stages"].push(std::move(keys));
+  }
+  files.emplace_back("lab.json", to_json_text(whole));
+  return files;
+}
+
+}  // namespace netsplit::labs
