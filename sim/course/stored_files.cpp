@@ -43,6 +43,22 @@ bool is_zip_file(const fs::path& path) {
   return has_zip_name(path) && std::ifstream(path, std::ios::binary).read(magic.data(), 2) && magic == "PK";
 }
 
+/// A name that is no UTF-8 comes from Windows, which writes it in code page 850 in Western Europe.
+std::string entry_name(const std::string& stored) {
+  if (from_windows_1252(stored) == stored) return stored;
+  // The bytes 0x80 to 0xED, each as two bytes of UTF-8. A middle dot stands for what is no letter.
+  constexpr std::string_view kLetters =
+      "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø·Ø··áíóúñÑ···············ÁÂ"
+      "À··············ãÃ········ðÐÊËÈ·ÍÎÏ·····Ì·ÓßÔÒõÕ·þÞÚÛÙýÝ";
+  std::string name;
+  for (const char c : stored) {
+    const std::size_t byte = static_cast<unsigned char>(c);
+    if (byte < 0x80U) name += c;
+    else name += 2 * (byte - 0x80U) < kLetters.size() ? kLetters.substr(2 * (byte - 0x80U), 2) : "·";
+  }
+  return name;
+}
+
 class ZipReader {
  public:
   /// Reads `bytes` if there are any, and otherwise the file. They must outlive the reader.
@@ -58,7 +74,7 @@ class ZipReader {
     std::vector<StoredFile> files;
     for (std::size_t count = 1; archive_entry* const entry = next_entry(); ++count) {
       const char* const stored = archive_entry_pathname(entry);
-      const std::string name = from_windows_1252(stored != nullptr ? stored : "?");
+      const std::string name = entry_name(stored != nullptr ? stored : "?");
       if (archive_entry_filetype(entry) == S_IFREG && !is_hidden_file(name) && !is_skipped(name, options))
         add({path_ + "/" + name, prefix + name, archive_entry_mtime(entry)}, options, used, files);
       if (count > kMostZipEntries || used > kMostZipMegabytes * 1'000'000)

@@ -22,8 +22,19 @@ constexpr Text kLargeClass{"a class has at most {} students", "una clase tiene c
 constexpr Text kNameTwice{"two students have the name {}", "dos estudiantes se llaman {}"};
 constexpr Text kNameTwiceHint{"add a number to one of them, or use Moodle's grading worksheet",
                               "añada un número a uno de ellos, o use la hoja de calificaciones de Moodle"};
-constexpr Text kNoStudent{"{} is no student, because {}. If that is wrong, {}.",
-                          "{} no cuenta como estudiante, porque {}. Si es un error, {}."};
+/// By Oddity.
+constexpr Text kOddRows[] = {
+    {},
+    {"{0} counts as a student. Delete it if it is a sum or a remark.",
+     "{0} cuenta como estudiante. Bórrelo si es un total o una observación."},
+    {"{0} is no student, because it has no name.", "{0} no cuenta como estudiante, porque no tiene nombre."},
+    {"{0} is no student, because it lacks cells that identify the others. To count it, fill them in, or leave only the name.",
+     "{0} no cuenta como estudiante, porque le faltan celdas que identifican a los demás. Para que cuente, rellénelas o deje solo el nombre."},
+    {"{0} is no student, because it has the form of a heading or a remark. To count every such line, add --name-column {1}.",
+     "{0} no cuenta como estudiante, porque tiene forma de encabezado o de observación. Para que cuenten todas las líneas así, añada --name-column {1}."}};
+constexpr Text kTitleTwice{
+    "Column {} has the title {} too. Its names are not read. If they are students, move them below the others.",
+    "La columna {} también se titula {}. Sus nombres no se leen. Si son estudiantes, póngalos debajo de los demás."};
 constexpr Text kFewNames{"many cells of the column {} are no names",
                          "muchas celdas de la columna {} no son nombres"};
 constexpr Text kProfileNames{
@@ -100,7 +111,7 @@ class ListReader {
   void tell(const UserText& remark) const {
     if (options_.tell) options_.tell(remark);
   }
-  /// The teacher has named the column, so each name counts as it is written.
+  /// With --name-column, the form of a name does not count.
   bool trusts_names() const { return !options_.name_column.empty(); }
 
   /// Reports the odd rows, and returns the people of the others.
@@ -108,12 +119,17 @@ class ListReader {
     constexpr std::size_t kMostOddRows = 100;
     if (rows.size() > kMostStudents + kMostOddRows)
       throw BadInput(printable(file_), say(kLargeClass, kMostStudents));
-    const std::vector<std::optional<Oddity>> oddities = find_oddities(rows, trusts_names());
+    const std::vector<Oddity> oddities = find_oddities(rows, trusts_names());
+    std::string columns;
+    for (const std::size_t column : table_.name_columns())
+      columns += fmt::format("{}{}", columns.empty() ? "" : ",", column + 1);
     std::vector<Person> people;
-    for (std::size_t row = 0; row < rows.size(); ++row)
-      if (const auto& oddity = oddities[row])
-        tell(say(kNoStudent, shown(rows[row].text, 60), oddity->cause, oddity->remedy));
-      else people.push_back(rows[row].person);
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+      if (oddities[row] <= Oddity::doubtful_name) people.push_back(rows[row].person);
+      if (oddities[row] != Oddity::none)
+        tell(say(kOddRows[static_cast<std::size_t>(oddities[row])], shown(rows[row].text, 60),
+                 columns.empty() ? "1" : columns));
+    }
     if (people.size() > kMostStudents) throw BadInput(printable(file_), say(kLargeClass, kMostStudents));
     return people;
   }
@@ -186,6 +202,11 @@ class ListReader {
     if (!trusts_names()) check_name_column(rows);
     std::vector<Person> people = students_among(rows);
     check_roles_and_states(people);
+    const std::vector<std::size_t>& names = table_.name_columns();
+    for (std::size_t column = 0; column < titles.size(); ++column)
+      if (std::ranges::count(names, column) == 0 && !titles[column].empty() &&
+          titles[column] == titles[names[0]])
+        tell(say(kTitleTwice, column + 1, shown(titles[column])));
     return people;
   }
 
@@ -196,13 +217,18 @@ class ListReader {
     return values;
   }
 
+  std::optional<std::size_t> status_column() const {
+    return table_.column({"status", "registration-status", "enrollment-status", "enrolment-status", "estado",
+                          "estado-de-matricula"});
+  }
+
   void check_roles_and_states(const std::vector<Person>& people) const {
     constexpr std::size_t kMostShownStates = 5;
     const course::Cells& titles = table_.rows()[0];
     if (const auto role = table_.column({"role", "roles", "rol"}); role && values_in(*role).size() > 1)
       refuse(kSeveralRoles, titles[*role], kSeveralRolesHint);
     // In Moodle's worksheet, it is the status of a submission.
-    const auto status = table_.column({"status", "estado"});
+    const auto status = status_column();
     if (!status || people.empty() || !people.front().participant.empty()) return;
     std::vector<std::string> states;
     for (const std::string& state : values_in(*status))
@@ -230,7 +256,7 @@ class ListReader {
       return cell.size() > 1 && (cell[0] < 'a' || cell[0] > 'z') && std::ranges::none_of(cell, is_digit) &&
              looks_like_name(cell);
     };
-    const auto status = table_.column({"status", "estado"});
+    const auto status = status_column();
     for (std::size_t column = 0; column < titles.size(); ++column)
       if (const std::set<std::string> values = values_in(column);
           column != own && column != status && values.size() > std::max<std::size_t>(rows.size() / 2, 1) &&

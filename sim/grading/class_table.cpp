@@ -23,8 +23,8 @@ constexpr Text kLargeTable{"this table has more than 4 million cells",
                            "esta tabla tiene más de 4 millones de celdas"};
 constexpr Text kNoSuchColumn{"there is no column {}", "no existe la columna {}"};
 constexpr Text kNameTheColumn{
-    "add --name-column with the title of the column of names, or with its number if the table has no titles. If the given name and the surname are apart, write both, as in --name-column 2,1",
-    "añada --name-column con el título de la columna de los nombres, o con su número si la tabla no tiene títulos. Si el nombre y los apellidos van por separado, indique las dos, como en --name-column 2,1"};
+    "write one name per line, or add --name-column with the title of the column of names, or with its number if the table has no titles. If the given name and the surname are apart, write both, as in --name-column 2,1",
+    "escriba un nombre por línea, o añada --name-column con el título de la columna de los nombres, o con su número si la tabla no tiene títulos. Si el nombre y los apellidos van por separado, indique las dos, como en --name-column 2,1"};
 constexpr std::size_t kLargestList = 4'000'000;
 
 enum class ColumnKind : std::uint8_t { other, identifier, person, name, given_name, surname, full_name };
@@ -103,11 +103,19 @@ std::vector<std::size_t> columns_titled(const std::vector<std::string>& wanted, 
   return columns;
 }
 
+constexpr std::string_view kSeparators = "\t;|,";
+
+bool has_bare_comma(std::string_view text) {
+  for (std::size_t at = text.find(','); at != std::string_view::npos; at = text.find(',', at + 1))
+    if (text.substr(at + 1, 1) != " ") return true;
+  return false;
+}
+
 /// Splits a table without known titles, at the separator that gives most rows the same number of cells.
-std::vector<course::Cells> untitled_rows(std::string_view text) {
+std::vector<course::Cells> untitled_rows(std::string_view text, std::string_view separators = kSeparators) {
   std::vector<course::Cells> best = course::split_rows(text, '\t');
   std::size_t most = 0;
-  for (const char separator : {'\t', ';', '|', ','}) {
+  for (const char separator : separators) {
     std::vector<course::Cells> rows = course::split_rows(text, separator);
     std::map<std::size_t, std::size_t> by_width;
     for (const course::Cells& row : rows)
@@ -182,7 +190,9 @@ void ClassTable::choose_columns(const std::string& wish) {
     return;
   }
   if (rows_.empty()) {
-    rows_ = untitled_rows(text_);
+    // "Muñoz, Ana" is one name, unless the teacher names two columns.
+    const bool has_only_names = wish == "1" && !has_bare_comma(text_);
+    rows_ = untitled_rows(text_, has_only_names ? "\t;|" : kSeparators);
     const std::size_t width =
         rows_.empty() ? 0 : std::ranges::max_element(rows_, {}, &course::Cells::size)->size();
     rows_.insert(rows_.begin(), course::Cells(width));

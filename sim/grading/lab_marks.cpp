@@ -8,6 +8,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/grading/packed_marks.hpp"
+#include "sim/labs/limits.hpp"
 #include "sim/labs/result.hpp"
 #include "sim/words/words.hpp"
 
@@ -15,14 +16,16 @@ namespace netsplit::grading {
 namespace {
 
 constexpr Text kLabInDoubt{
-    "not marked, because the program and the lab do not fit together. Try the lab with your own solution: {}",
-    "sin calificar, porque el programa y la práctica no encajan. Pruebe la práctica con su propia solución: {}"};
+    "not marked, because the lab may be at fault. Try it with a known solution: {}",
+    "sin calificar, porque el error puede ser de la práctica. Pruébela con una solución conocida: {}"};
+constexpr Text kLabMisfit{"not marked, because the program does not fit the lab: {}",
+                          "sin calificar, porque el programa no encaja en la práctica: {}"};
 constexpr Text kWhichProgram{
     "not marked: several files are whole programs: {}. Keep one, or name it {}",
     "sin calificar: varios archivos son programas completos: {}. Deje solo uno o llámelo {}"};
 constexpr Text kOtherPrograms{"several files are whole programs: {}. The marked one is {}",
                               "varios archivos son programas completos: {}. Se ha calificado {}"};
-constexpr Text kSeeFirstStage{"see stage 1", "vea la fase 1"};
+constexpr Text kSeeFirstStage{"see stage 1", "véase la fase 1"};
 
 /// Each start can take 30 s.
 constexpr std::size_t kMostStartedFiles = 20;
@@ -53,6 +56,9 @@ std::vector<std::string> whole_programs(const labs::Lab& lab, const std::vector<
   std::ranges::sort(candidates, std::greater(), [&](const SourceFile* file) {
     return std::tuple(has_skeleton_name(file->path, lab), file->text.size(), std::string_view(file->path));
   });
+  // A student may hand in a file, and a ZIP file with its copy.
+  const auto copies = std::ranges::unique(candidates, {}, &SourceFile::text);
+  candidates.erase(copies.begin(), copies.end());
   candidates.resize(std::min(candidates.size(), kMostStartedFiles));
   std::vector<std::string> whole;
   std::exception_ptr first_error;
@@ -88,7 +94,7 @@ LabMarks stage_marks(const labs::Lab& lab, const labs::AttemptOptions& options) 
 } catch (const BadInput& error) {
   UserText all;
   for (const Problem& problem : error.problems().sorted()) all = joined(all, "; ", problem.message);
-  return {{unmarked(say(kLabInDoubt, short_failure(packed(all))))}};
+  return {{unmarked(say(kLabMisfit, short_failure(packed(all))))}};
 }
 
 /// Throws BadInput if no file starts.
@@ -184,6 +190,9 @@ Marks mark_lab(const labs::Lab& lab, const std::vector<LabSubmission>& submissio
   for (std::size_t i = 0; i < count; ++i) {
     const LabSubmission& own = submissions[first + i];
     Marks::Student student{.number = first + i + 1, .person = own.person, .remarks = own.remarks};
+    const auto is_namesake = [&](const LabSubmission& other) { return other.person.name == own.person.name; };
+    if (!own.person.participant.empty() && std::ranges::count_if(submissions, is_namesake) > 1)
+      student.person.name += " (" + own.person.participant + ")";
     for (std::size_t s = 0; s < lab.stages.size(); ++s) {
       student.marks.push_back(unpacked_mark(results[i], s));
       student.points += student.marks.back().share * marks.items[s].points;

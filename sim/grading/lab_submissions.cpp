@@ -5,11 +5,13 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/stored_files.hpp"
+#include "sim/grading/submission_paths.hpp"
 
 namespace netsplit::grading {
 namespace {
@@ -21,8 +23,17 @@ constexpr Text kNoSubmissionsHint{"name a folder with one file or one folder for
                                   "indique una carpeta con un archivo o una carpeta por estudiante"};
 constexpr Text kManySubmissions{"there are more than {} submissions here", "aquí hay más de {} entregas"};
 constexpr Text kOnlyEmpty{"not marked: {} is empty", "sin calificar: {} está vacío"};
-constexpr Text kOtherLanguage{"not marked: no text file ends in {1}. The submission has {0}",
-                              "sin calificar: ningún archivo de texto termina en {1}. La entrega tiene {0}"};
+constexpr Text kOtherLanguage{
+    "not marked: the submission has only {0}. A program is a text file with one of these endings: {1}",
+    "sin calificar: la entrega solo contiene {0}. Un programa es un archivo de texto con una de estas extensiones: {1}"};
+constexpr Text kClosedArchive{
+    "not marked: {} is damaged, too large, or no ZIP file. Unpack it by hand",
+    "sin calificar: {} está dañado, es demasiado grande o no es un ZIP. Descomprímalo a mano"};
+constexpr Text kNoFiles{"not marked: the submission has no files",
+                        "sin calificar: la entrega no contiene archivos"};
+constexpr Text kOnlySubmission{
+    "this is the only submission. If it is the folder of the whole class, give grade that folder",
+    "esta es la única entrega. Si es la carpeta de toda la clase, pase a grade esa carpeta"};
 constexpr Text kHugeSubmission{"not marked: a program may have at most {} files and {} MB",
                                "sin calificar: un programa puede tener como máximo {} archivos y {} MB"};
 constexpr Text kTwinName{"{} has the same name. Both are marked. Decide which one counts",
@@ -30,8 +41,6 @@ constexpr Text kTwinName{"{} has the same name. Both are marked. Decide which on
 
 constexpr std::size_t kMostProgramFiles = 200, kMostProgramMegabytes = 2, kListedFiles = 3;
 constexpr std::size_t kMostProgramBytes = kMostProgramMegabytes * 1'000'000;
-/// Moodle puts it between the student and the kind of submission.
-constexpr std::string_view kMoodleMark = "_assignsubmission_";
 
 /// Version control, editors, interpreters and macOS make these folders.
 bool is_tool_folder(const std::string& name) {
@@ -64,34 +73,21 @@ FoundFile found_file(const course::StoredFile& stored) {
   return file;
 }
 
-/// A ZIP file of the class's folder has that folder at its top.
-void unwrap(std::vector<FoundFile>& files) {
-  const std::string top = files.front().parts.front();
-  if (top.find(kMoodleMark) == std::string::npos && std::ranges::all_of(files, [&](const FoundFile& file) {
-        return file.parts.size() > 1 && file.parts.front() == top;
+/// The ZIP file of a folder has that folder at its top, and has its name.
+void unwrap(std::vector<FoundFile>& files, const fs::path& zip) {
+  if (std::ranges::all_of(files, [&](const FoundFile& file) {
+        return file.parts.size() > 1 && file.parts.front() == zip.stem();
       }))
     for (FoundFile& file : files) file.parts.erase(file.parts.begin());
 }
 
-/// Removes the part of the path that names the owner, and returns the owner's empty submission.
-LabSubmission take_owner(std::vector<std::string>& parts) {
-  const auto moodle = std::ranges::find_if(
-      parts, [](const std::string& part) { return part.find(kMoodleMark) != std::string::npos; });
-  if (moodle == parts.end()) {
-    const fs::path top = parts.front();
-    const bool has_extension = parts.size() == 1 || lower_case(top.extension().string()) == ".zip";
-    if (parts.size() > 1) parts.erase(parts.begin());
-    return {{has_extension ? top.stem().string() : top.string()}, top.string()};
-  }
-  parts.erase(parts.begin(), moodle);
-  const std::string top = parts.front(), owner = top.substr(0, top.find(kMoodleMark));
-  // Without "Download submissions in folders", the name of the file follows the kind.
-  const std::size_t kind_end = top.find('_', owner.size() + kMoodleMark.size());
-  parts.front() = kind_end == std::string::npos ? "" : top.substr(kind_end + 1);
-  if (parts.front().empty() || parts.front() == "..") parts.erase(parts.begin());
-  if (parts.empty()) parts.push_back(top);
-  return {course::submitter_of(top).value_or(Person{owner}), owner};
+bool is_archive(const std::string& name) {
+  constexpr std::string_view kExtensions[] = {".zip", ".rar", ".7z", ".tar", ".gz", ".tgz", ".xz"};
+  return std::ranges::count(kExtensions, lower_case(fs::path(name).extension().string())) != 0;
 }
+
+/// Windows leaves these in folders.
+bool is_system_file(const std::string& name) { return name == "Thumbs.db" || name == "desktop.ini"; }
 
 bool is_program(const SourceFile& file) {
   return language_of(fs::path(file.path).extension().string()) != nullptr;
@@ -107,6 +103,9 @@ bool is_module_copy(const fs::path& path) {
 UserText lack_of_program(const std::vector<std::string>& names, const std::vector<SourceFile>& texts) {
   if (const auto empty = std::ranges::find_if(texts, is_program); empty != texts.end())
     return say(kOnlyEmpty, shown(empty->path, 80));
+  if (const auto archive = std::ranges::find_if(names, is_archive); archive != names.end())
+    return say(kClosedArchive, shown(*archive, 80));
+  if (names.empty()) return say(kNoFiles);
   std::vector<std::string> listed, extensions;
   for (const std::string& name : names)
     if (listed.size() <= kListedFiles) listed.push_back(listed.size() < kListedFiles ? shown(name, 80) : "…");
@@ -150,6 +149,19 @@ void add_files(const std::vector<FoundFile>& found, LabSubmission& submission) {
   }
 }
 
+/// The folders at the top of `place` in which none of the files lies.
+std::set<std::string> folders_without_files(const std::string& place, const std::string& output,
+                                            const std::vector<FoundFile>& files) {
+  std::set<std::string> folders;
+  std::error_code none;
+  for (const auto& entry : fs::directory_iterator(place, none))
+    if (entry.is_directory(none) && !is_tool_folder(entry.path().filename()) &&
+        !is_inside(fs::path(output) / "file", entry.path()))
+      folders.insert(entry.path().filename());
+  for (const FoundFile& file : files) folders.erase(file.parts.front());
+  return folders;
+}
+
 /// The plain name, without the " (1)" that a browser adds to a second download.
 std::string name_of_original(const Person& person) {
   const std::string& name = person.name;
@@ -179,16 +191,22 @@ std::vector<LabSubmission> find_lab_submissions(const std::string& place, const 
   const bool has_output = is_inside(output, place);
   course::visit_files(place, {true, is_tool_folder}, [&](const course::StoredFile& stored) {
     if (has_output && is_inside(stored.path, output)) return;
-    if (FoundFile file = found_file(stored); !file.parts.empty()) files.push_back(std::move(file));
+    if (FoundFile file = found_file(stored); !file.parts.empty() && !is_system_file(file.parts.back()))
+      files.push_back(std::move(file));
   });
-  if (files.empty()) throw BadInput(printable(place), say(kNoSubmissions), say(kNoSubmissionsHint));
-  if (!fs::is_directory(place)) unwrap(files);
   std::map<std::string, std::pair<LabSubmission, std::vector<FoundFile>>> by_place;
+  const auto files_of = [&](const OwnedPath& path) -> std::vector<FoundFile>& {
+    return by_place.try_emplace(path.place, LabSubmission{path.owner, path.place}, std::vector<FoundFile>{})
+        .first->second.second;
+  };
+  if (!fs::is_directory(place)) unwrap(files, place);
   for (FoundFile& file : files) {
-    const LabSubmission owner = take_owner(file.parts);
-    by_place.try_emplace(owner.place, owner, std::vector<FoundFile>{})
-        .first->second.second.push_back(std::move(file));
+    const OwnedPath path = owned_path(file.parts);
+    files_of(path).push_back({path.parts, std::move(file.text)});
   }
+  for (const std::string& folder : folders_without_files(place, output, files))
+    files_of(owned_path({folder, "file"}));
+  if (by_place.empty()) throw BadInput(printable(place), say(kNoSubmissions), say(kNoSubmissionsHint));
   if (by_place.size() > kMostStudents) throw BadInput(printable(place), say(kManySubmissions, kMostStudents));
   std::vector<LabSubmission> all;
   all.reserve(by_place.size());
@@ -200,6 +218,7 @@ std::vector<LabSubmission> find_lab_submissions(const std::string& place, const 
     return std::tuple(name_of_original(one.person), one.person.name.size(), one.place);
   });
   note_twins(all);
+  if (all.size() == 1 && all[0].files.size() > 1) all[0].remarks.push_back(say(kOnlySubmission));
   return all;
 }
 

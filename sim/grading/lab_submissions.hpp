@@ -24,8 +24,8 @@ struct LabSubmission {
   bool has_twin = false;
 };
 
-/// Each file, folder or ZIP file at the top of `place` is one submission. In Moodle's download, the number in
-/// the path decides. Leaves out the folder `output`. The result is sorted by name. Throws BadInput.
+/// Each file, folder or ZIP file at the top of `place` is one submission. In a platform's download, the name
+/// in the path decides. Leaves out the folder `output`. The result is sorted by name. Throws BadInput.
 std::vector<LabSubmission> find_lab_submissions(const std::string& place, const std::string& output);
 
 }  // namespace netsplit::grading

@@ -4,19 +4,9 @@
 #include <set>
 
 #include "sim/base/ascii.hpp"
-#include "sim/base/say.hpp"
 
 namespace netsplit::grading {
 namespace {
-
-constexpr Text kRowLacksName{"it has no name", "no tiene nombre"},
-    kWriteName{"write the name", "escriba el nombre"};
-constexpr Text kRowLacksCells{"it lacks cells that identify the other students",
-                              "le faltan celdas que identifican a los demás estudiantes"};
-constexpr Text kFillCells{"fill them in, or leave only the name", "rellénelas o deje solo el nombre"};
-constexpr Text kRowIsNoName{"it does not look like the other names", "no se parece a los demás nombres"};
-constexpr Text kTrustNames{"correct it, or add --name-column to take each name as it is",
-                           "corríjalo o añada --name-column para aceptar cada nombre tal cual"};
 
 /// One such difference is common among real students.
 constexpr int kOddDifferences = 2;
@@ -58,7 +48,10 @@ bool has_only_name(const ListedRow& row) {
   return !row.lacks_part_of_name && std::ranges::all_of(row.others, &std::string::empty);
 }
 
-bool is_one_word(const std::string& name) { return name.find_first_of(" ,") == std::string::npos; }
+/// Chinese names have no blank.
+bool is_one_word(const std::string& name) {
+  return name.find_first_of(" ,") == std::string::npos && std::ranges::any_of(name, is_letter);
+}
 
 /// "Group A", "Grupo 2"
 bool is_word_with_label(const std::string& name) {
@@ -68,38 +61,43 @@ bool is_word_with_label(const std::string& name) {
   return label.size() == 1 || std::ranges::all_of(label, is_digit);
 }
 
-bool ends_in_lower_case(const std::string& name) {
-  const char initial = name[name.rfind(' ') + 1];
-  return initial >= 'a' && initial <= 'z';
+/// "Evening class", but not a name that is typed without capitals.
+bool is_sentence(const std::string& name) {
+  const auto is_small = [](char c) { return c >= 'a' && c <= 'z'; };
+  return !is_small(name[0]) && is_small(name[name.rfind(' ') + 1]);
 }
 
 bool lacks_comma(const std::string& name) { return name.find(',') == std::string::npos; }
 bool has_long_number(const std::string& name) { return std::ranges::count_if(name, is_digit) > 2; }
 
-/// Marks the names whose form is rare in this list, and that stand where headings and sums do.
-std::vector<bool> headings_among(const std::vector<ListedRow>& rows) {
-  std::vector<bool> is_heading(rows.size());
-  if (rows.size() <= 2) return is_heading;
+/// Finds the names whose form is rare in this list, and that stand where headings and sums do.
+std::vector<Oddity> headings_among(const std::vector<ListedRow>& rows) {
+  std::vector<Oddity> found(rows.size(), Oddity::none);
+  if (rows.size() <= 2) return found;
   enum class Where : std::uint8_t { top, edge, anywhere };
   const auto mark = [&](bool (*has_form)(const std::string&), Where where) {
     const auto count =
         std::ranges::count_if(rows, [&](const ListedRow& row) { return has_form(row.person.name); });
     if (3 * count > std::ssize(rows) || (where == Where::top && count > 1)) return;
-    for (std::size_t row = 0; row < rows.size(); ++row) {
-      const bool is_at_edge = row + 1 == rows.size() || rows[row].follows_gap;
+    for (std::size_t r = 0; r < rows.size(); ++r) {
+      const ListedRow& row = rows[r];
       // A row with an identifier of its own is a student with an unusual name.
-      if (has_form(rows[row].person.name) && std::ranges::none_of(rows[row].others, looks_like_identifier) &&
-          (row == 0 || where == Where::anywhere || (where == Where::edge && is_at_edge)))
-        is_heading[row] = true;
+      if (!has_form(row.person.name) || std::ranges::any_of(row.others, looks_like_identifier)) continue;
+      const bool is_last = r + 1 == rows.size();
+      // A sum has a figure beside it, and a heading has names below it.
+      if (r == 0 || where == Where::anywhere ||
+          (where == Where::edge && (is_last ? !has_only_name(row) : row.follows_gap)))
+        found[r] = Oddity::odd_name;
+      else if (where == Where::edge && is_last) found[r] = std::max(found[r], Oddity::doubtful_name);
     }
   };
   mark(is_word_with_label, Where::anywhere);
   mark(is_one_word, Where::edge);
-  mark(ends_in_lower_case, Where::edge);
+  mark(is_sentence, Where::edge);
   mark(lacks_comma, Where::top);
   mark(has_long_number, Where::top);
-  if (rows[1].follows_gap && !rows[2].follows_gap) is_heading[0] = true;
-  return is_heading;
+  if (rows[1].follows_gap && !rows[2].follows_gap) found[0] = Oddity::odd_name;
+  return found;
 }
 
 }  // namespace
@@ -114,20 +112,18 @@ bool looks_like_name(const std::string& text) {
          words.size() <= kMostWords && !words.empty() && !is_digit(words[0][0]);
 }
 
-std::vector<std::optional<Oddity>> find_oddities(const std::vector<ListedRow>& rows, bool trusts_names) {
+std::vector<Oddity> find_oddities(const std::vector<ListedRow>& rows, bool trusts_names) {
   std::vector<int> differences(rows.size());
   for (std::size_t column = 0; !rows.empty() && column < rows[0].others.size(); ++column)
     add_differences(rows, column, differences);
-  const std::vector<bool> is_heading = headings_among(rows);
-  std::vector<std::optional<Oddity>> oddities(rows.size());
+  std::vector<Oddity> oddities = trusts_names ? std::vector(rows.size(), Oddity::none) : headings_among(rows);
   for (std::size_t r = 0; r < rows.size(); ++r) {
     const ListedRow& row = rows[r];
-    if (course::plain_name(row.person.name).empty()) oddities[r] = {say(kRowLacksName), say(kWriteName)};
-    else if (!row.person.participant.empty()) continue;
+    if (course::plain_name(row.person.name).empty()) oddities[r] = Oddity::no_name;
+    else if (!row.person.participant.empty()) oddities[r] = Oddity::none;
     else if (!has_only_name(row) && differences[r] + (row.lacks_part_of_name ? 1 : 0) >= kOddDifferences)
-      oddities[r] = {say(kRowLacksCells), say(kFillCells)};
-    else if (!trusts_names && (is_heading[r] || !looks_like_name(row.person.name)))
-      oddities[r] = {say(kRowIsNoName), say(kTrustNames)};
+      oddities[r] = Oddity::lacks_cells;
+    else if (!trusts_names && !looks_like_name(row.person.name)) oddities[r] = Oddity::odd_name;
   }
   return oddities;
 }

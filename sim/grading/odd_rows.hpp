@@ -2,11 +2,10 @@
 // Finds the rows of a class list that do not look like the others: headings, sums and the rows of a platform.
 // It compares forms, and knows no words.
 
-#include <optional>
+#include <cstdint>
 #include <string>
 #include <vector>
 
-#include "sim/base/text.hpp"
 #include "sim/course/person.hpp"
 
 namespace netsplit::grading {
@@ -23,9 +22,12 @@ struct ListedRow {
   std::vector<std::string> others{};
 };
 
-/// Two clauses: why a row is no student, and how to make it one.
-struct Oddity {
-  UserText cause, remedy;
+enum class Oddity : std::uint8_t {
+  none,
+  doubtful_name,  ///< a student, but it could also be a sum
+  no_name,
+  lacks_cells,
+  odd_name,
 };
 
 /// False for a text with signs or numbers that no name has.
@@ -33,6 +35,6 @@ bool looks_like_name(const std::string& text);
 
 /// One entry for each row. A row with a participant number is never odd. With `trusts_names`, the form of a
 /// name does not count. O(cells × log rows).
-std::vector<std::optional<Oddity>> find_oddities(const std::vector<ListedRow>& rows, bool trusts_names);
+std::vector<Oddity> find_oddities(const std::vector<ListedRow>& rows, bool trusts_names);
 
 }  // namespace netsplit::grading

@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 constexpr Text kProgramSlow{
     "not marked: the program did not finish within {} s. Grade again when the machine is idle, or mark it by hand",
     "sin calificar: el programa no terminó en {} s. Repita la calificación con la máquina desocupada, o califíquelo a mano"};
-constexpr Text kProgramFails{"the program fails: {}", "el programa falla: {}"};
+constexpr Text kProgramFails{"no points, because of an error: {}", "sin puntos, por un error: {}"};
 constexpr Text kProgramStopped{"the program crashed or exceeded a limit, and earns no points",
                                "el programa falló o superó un límite, y no obtiene puntos"};
 constexpr Text kNoInterpreter{"not even a shipped program in {0} starts: {1}",

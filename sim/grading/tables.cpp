@@ -31,7 +31,7 @@ constexpr Text kMarksTitle{"Marks", "Calificaciones"},
 constexpr Text kFullColumn{"full", "bien"}, kPointsRow{"points, of {}", "puntos, de {}"};
 constexpr Text kStudentWord{"student", "estudiante"};
 constexpr Text kGridHelp{"Each column is a student: read its numbers downwards. ! is the weakest part.",
-                         "Cada columna es un estudiante; lea sus números en vertical. !: la peor parte."};
+                         "Cada columna es un estudiante; lea sus números en vertical. !: la más fallada."};
 constexpr Text kCsvLink{"Table (CSV)", "Tabla (CSV)"}, kMoodleLink{"Sheet for Moodle", "Hoja para Moodle"};
 
 struct CellLook {

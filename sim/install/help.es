@@ -1316,6 +1316,14 @@ Opciones
   -o, --output CARPETA    la carpeta de la ejecución que falla. Por defecto,
                           esta
   -q, --quiet             imprime solo los veredictos y no escribe archivos
+  --debug ARCHIVO         repite los eventos de un nodo de la ejecución que
+                          falla en un proceso normal, para un depurador
+  --node NODO             el nodo de --debug. Por defecto, el del último evento
+  --json                  imprime como JSON los puntos y los comentarios de cada
+                          fase
+  --junit ARCHIVO         escribe las fases como XML de JUnit, para un servidor
+                          de CI
+  --gradescope CARPETA    escribe un corrector automático para Gradescope
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
                           núcleo
   --lang en|es            idioma de la salida. Por defecto, el de LANG
@@ -1342,6 +1350,8 @@ Opciones
                           nombre
   --students ARCHIVO      obligatoria: un nombre por línea, o la hoja de
                           calificaciones de Moodle
+  --name-column TÍTULO    la columna de los nombres, por su título o su número.
+                          Para dos columnas: Nombre,Apellidos
   -o, --output CARPETA    obligatoria: la carpeta de la tarea
   --secret PALABRA        para pruebas: la misma palabra da las mismas hojas
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
@@ -1357,7 +1367,7 @@ Ejemplos
 
 Código de salida: 0 hecho, 2 entrada errónea
 === grade
-Califica las respuestas a una tarea.
+Califica las respuestas a una tarea o los programas de una práctica.
 Uso: ./netsplit grade CARPETA [opciones]
 
 CARPETA contiene los archivos de los estudiantes. También puede ser el archivo
@@ -1367,6 +1377,8 @@ los archivos. La guía está en docs/es/calificar.md.
 Opciones
   --key ARCHIVO           la clave de `assign`. Por defecto, key.json junto a
                           CARPETA, o aquí
+  --lab NOMBRE            califica programas sueltos con esta práctica. CARPETA
+                          tiene un archivo o una carpeta por estudiante
   --moodle ARCHIVO        rellena esta hoja de calificaciones y la escribe como
                           moodle.csv
   --student N             imprime solo los motivos de este estudiante; vale
@@ -1375,7 +1387,7 @@ Opciones
   --no-sandbox            los ejecuta sin bwrap, con acceso a sus archivos y a
                           su red
   -o, --output CARPETA    la carpeta de las calificaciones. Por defecto, la de
-                          la clave
+                          la clave, o CARPETA-marks para una práctica
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
                           núcleo
   --lang en|es            idioma de la salida. Por defecto, el de LANG

@@ -293,6 +293,9 @@ class Lists(Assignment):
             "Name,Email,Number\nAna Ruiz,a@x.edu,1001\nLuis Peña,l@x.edu,1002\nSukarno,s@x.edu,1003",
             "Name,Email,Number\nAna Ruiz,a@x.edu,1001\nLuis Peña,l@x.edu,1002\nAl Late,,",
             "Ana Class\nLuis Total\nAl Lab",
+            "bell hooks\nAna Ruiz\nAl King",
+            "王伟\nAna Ruiz\nAl King",
+            "Ana Ruiz\nAl King\nSukarno",
         ):
             printed = self.read(text, 0)
             self.assertIn("has 3 students", printed)
@@ -309,6 +312,12 @@ class Lists(Assignment):
             self.assertIn('2 students, from "Ana Muñoz" to "Luis Peña"', self.read(text, 0, "--name-column", column))
             for wrong in "9", "Nombre":
                 self.assertIn("there is no column", self.read(text, 2, "--name-column", wrong))
+
+    def test_the_printed_flag_keeps_whole_names_and_a_second_column_of_names_is_reported(self):
+        text = "Sukarno\nRuiz, Ana\nKing, Jr., Martin\nLee, Bo"
+        self.assertIn("add --name-column 1.", self.read(text, 0))
+        self.assertIn('4 students, from "Sukarno" to "Lee, Bo"', self.read(text, 0, "--name-column", "1"))
+        self.assertIn("Column 3 has the title", self.read("Name,,Name\nAna Ruiz,,Jo Kim\nBo Lee,,Al Roy", 0))
 
     def test_a_roster_of_github_gives_its_identifiers(self):
         roster = "identifier,github_username,github_id,name\ns1@x.edu,lg,9001,Wei\ns2@x.edu,co,9002,coder99"

@@ -101,7 +101,7 @@ class Folders(Case):
 
         self.assertEqual((self.grade("in"), len(expected)), (expected, 30))
         self.assertRegex(self.progress, r"Marked \d+ of 30 programs")
-        for remark in '"empty.py" is empty', 'The submission has "gopher.go"', '"ana (1).py" has the same name', "SyntaxError":
+        for remark in '"empty.py" is empty', 'has only "gopher.go"', '"ana (1).py" has the same name', "SyntaxError":
             self.assertIn(remark, self.printed)
         feedback = {file.name: file.read_text() for file in (self.home / "in-marks/feedback").iterdir()}
         self.assertIn("should not show tea", feedback["student-2.txt"])
@@ -111,6 +111,29 @@ class Folders(Case):
         self.grade("in", "--student", "student 2")
         self.assertIn("student-2: 2 of 5 points", self.printed)
         self.assertEqual((self.home / "in-marks/feedback/student-2.txt").read_text(), feedback["student-2.txt"])
+
+    def test_the_downloads_of_canvas_and_blackboard_give_one_row_for_each_student(self):
+        attempt = "Lab 1_aruiz_attempt_2027-01-03-10-00-00"
+        files = {
+            "kimjo_LATE_1236_99004_main.py": SPLIT["src/main.py"],
+            "kimjo_LATE_1236_99005_cart_logic-1.py": SPLIT["src/cart_logic.py"],
+            "kimjo_LATE_1236_99006_notes.txt": "",
+            attempt + ".txt": "Name: Ana Ruiz",
+            attempt + "_cart.py": LOCAL_REMOVALS,
+            attempt + "_copy.zip": zipped({"cart.py": LOCAL_REMOVALS}),
+            "Mu_oz.zip": zipped(SPLIT)[:-50],
+            "Thumbs.db": "",
+        }
+        # Windows writes the names in its own code page.
+        self.write({"in.zip": zipped({"in/" + name: text for name, text in files.items()}).replace(b"Mu_oz", b"Mu\xa4oz")})
+        self.assertEqual(self.grade("in.zip"), {"aruiz": "2", "kimjo 1236": "5", "Muñoz": ""})
+        self.assertIn('"Muñoz.zip" is damaged', self.printed)
+
+    def test_one_late_student_and_an_empty_folder(self):
+        self.write({"in.zip": zipped({"ana/" + name: text for name, text in SPLIT.items()})})
+        self.assertEqual(self.grade("in.zip"), {"ana": "5"})
+        (self.home / "in/bo").mkdir(parents=True)
+        self.assertEqual(self.grade("in"), {"bo": ""})
 
     def worksheet(self, people):
         rows = [f"Participant {number},{name},{group},,10" for number, name, group in people]
@@ -163,6 +186,9 @@ class Autograders(Case):
         cases = ElementTree.parse(self.home / "r.xml").findall(".//testcase")
         self.assertEqual([[part.tag for part in case] for case in cases], [[], ["failure"]] + [["skipped"]] * 3)
         self.assertIn(result["stages"][1]["events"], cases[1][0].text)
+        self.write({"mine.py": "def ("})
+        self.netsplit("lab", "cart", "--program", "python3 mine.py", "--junit", "r.xml", code=2)
+        self.assertIn("SyntaxError", ElementTree.parse(self.home / "r.xml").find(".//failure").text)
 
     def test_the_scripts_for_gradescope_write_its_results(self):
         self.assertIn("has not run on Gradescope", " ".join(self.netsplit("lab", "short", "--gradescope", "made").stdout.split()))

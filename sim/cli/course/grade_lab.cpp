@@ -27,7 +27,7 @@ constexpr Text kNoSeedEntropy{"the system gives no random numbers",
 constexpr Text kMarkedSoFar{"Marked {0} of {1} {1:program|programs} in {2}",
                             "Programas calificados: {0} de {1}, en {2}"};
 constexpr Text kNoProgramOf{"{} is in the worksheet, but has no program here",
-                            "{} figura en la hoja de calificaciones, pero aquí no tiene programa"};
+                            "{} figura en la hoja de calificaciones, pero no ha entregado ningún programa"};
 constexpr Text kMarksAmongPrograms{"the marks cannot go into the folder of the programs itself",
                                    "las calificaciones no pueden ir a la propia carpeta de los programas"};
 
@@ -81,10 +81,9 @@ void fill_lab_worksheet(grading::Worksheet& worksheet, const std::vector<grading
     for (const std::size_t row : rows.emplace_back(rows_of_owner(worksheet, listed, submission.person)))
       ++claims[row];
   for (std::size_t i = 0; i < submissions.size(); ++i) {
-    // The teacher decides between two submissions of one student.
-    if (submissions[i].has_twin ||
-        std::ranges::any_of(rows[i], [&](std::size_t row) { return claims[row] > 1; }))
-      rows[i].clear();
+    // The teacher decides between two submissions of one student. Twins have their own remark.
+    if (submissions[i].has_twin) continue;
+    if (std::ranges::any_of(rows[i], [&](std::size_t row) { return claims[row] > 1; })) rows[i].clear();
     fill_rows(worksheet, rows[i], all, all.students[i], language);
   }
   for (std::size_t row = 0; row < claims.size(); ++row)

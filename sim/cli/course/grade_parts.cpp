@@ -31,7 +31,7 @@ constexpr Text kGradeNoStudentHint{"write a full name that only one student has,
                                    "escriba un nombre completo que no se repita, o un número del 1 al {}"};
 constexpr Text kGradeUnmarked{
     "{0} {0:student has|students have} work that is not marked, and therefore no total",
-    "{0} {0:estudiante tiene|estudiantes tienen} trabajo sin calificar y, por tanto, ningún total"};
+    "{0} {0:estudiante tiene|estudiantes tienen} trabajo sin calificar, así que no {0:tiene|tienen} nota total"};
 constexpr Text kGradeSkipsPrograms{"Programs run only with --programs",
                                    "Los programas solo se ejecutan con --programs"};
 constexpr Text kGradeWritten{"Written: {}. Why a student has these points:",

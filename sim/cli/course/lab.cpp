@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
@@ -12,6 +13,7 @@
 #include "sim/cli/course/lab_parts.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
+#include "sim/labs/limits.hpp"
 #include "sim/labs/result.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/words.hpp"
@@ -145,7 +147,16 @@ int run_stages(const labs::Lab& lab, const Arguments& arguments, const Dialogue&
   const Language language = dialogue.terminal().language;
   const auto junit = arguments.value("--junit");
   if (junit) check_output_path("--junit", *junit, {"xml", "<testsuite"});
-  const labs::Attempt attempt = attempt_with_progress(lab, arguments, dialogue);
+  labs::Attempt attempt;
+  try {
+    attempt = attempt_with_progress(lab, arguments, dialogue);
+  } catch (const BadInput& error) {
+    // A CI server would show the file of an earlier pass.
+    JUnit failed;
+    failed.add(lab.name, "start", false, one_line(error.problems().to_text(language)));
+    if (junit) write_file(*junit, failed.xml());
+    throw;
+  }
   if (junit) write_file(*junit, junit_of(attempt, lab, language));
   if (arguments.has("--json")) {
     if (attempt.feedback && arguments.has("--output"))
