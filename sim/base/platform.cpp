@@ -20,6 +20,7 @@
 // A test defines NETSPLIT_ONLY_POSIX, to run the fallbacks on Linux.
 #if defined(__linux__) && !defined(NETSPLIT_ONLY_POSIX)
 #define NETSPLIT_ON_LINUX
+#include <link.h>
 #include <pthread.h>
 #include <sched.h>
 #include <sys/prctl.h>
@@ -177,6 +178,20 @@ ProcessTree process_tree(pid_t root) {
   return sum;
 }
 
+std::vector<std::filesystem::path> loaded_libraries() {
+  using Paths = std::vector<std::filesystem::path>;
+  Paths paths;
+  dl_iterate_phdr(
+      [](dl_phdr_info* library, std::size_t /*size*/, void* all) {
+        // The program itself and the kernel's library have no path.
+        if (const std::filesystem::path path = library->dlpi_name; path.has_parent_path())
+          static_cast<Paths*>(all)->push_back(path);
+        return 0;
+      },
+      &paths);
+  return paths;
+}
+
 std::filesystem::path descriptor_folder() { return "/proc/self/fd"; }
 
 std::vector<int> open_descriptors() {
@@ -230,6 +245,7 @@ long resident_pages() { return 0; }
 std::uintptr_t end_of_stack() { return 0; }
 void end_with_parent() {}
 ProcessTree process_tree(pid_t) { return {}; }
+std::vector<std::filesystem::path> loaded_libraries() { return {}; }
 std::filesystem::path descriptor_folder() { return "/dev/fd"; }
 std::vector<int> open_descriptors() { return probe_descriptors(); }
 

@@ -21,6 +21,8 @@ const std::vector<std::string>& command_line();
 std::string invocation_name();
 /// The file of this program, with links followed. Fallback: a search for argv[0]. Empty if that fails.
 std::filesystem::path own_executable();
+/// The shared libraries of this process, with the dynamic loader. Fallback: none.
+std::vector<std::filesystem::path> loaded_libraries();
 /// The environment, for posix_spawn().
 char** environment();
 

@@ -32,9 +32,12 @@ constexpr Text kOddRows[] = {
      "{0} no cuenta como estudiante, porque le faltan celdas que identifican a los demás. Para que cuente, rellénelas o deje solo el nombre."},
     {"{0} is no student, because it has the form of a heading or a remark. To count every such line, add --name-column {1}.",
      "{0} no cuenta como estudiante, porque tiene forma de encabezado o de observación. Para que cuenten todas las líneas así, añada --name-column {1}."}};
-constexpr Text kTitleTwice{
-    "Column {} has the title {} too. Its names are not read. If they are students, move them below the others.",
-    "La columna {} también se titula {}. Sus nombres no se leen. Si son estudiantes, póngalos debajo de los demás."};
+constexpr Text kOtherNames{
+    "Column {} has other names, such as {}. They are not read. If they are students, move them below the others.",
+    "La columna {} contiene otros nombres, como {}. No se leen. Si son estudiantes, póngalos debajo de los demás."};
+constexpr Text kOneRow{
+    "The list has only one row. If its other cells are students too, write one name per line.",
+    "La lista solo tiene una fila. Si sus demás celdas también son estudiantes, escriba un nombre por línea."};
 constexpr Text kFewNames{"many cells of the column {} are no names",
                          "muchas celdas de la columna {} no son nombres"};
 constexpr Text kProfileNames{
@@ -202,12 +205,28 @@ class ListReader {
     if (!trusts_names()) check_name_column(rows);
     std::vector<Person> people = students_among(rows);
     check_roles_and_states(people);
-    const std::vector<std::size_t>& names = table_.name_columns();
-    for (std::size_t column = 0; column < titles.size(); ++column)
-      if (std::ranges::count(names, column) == 0 && !titles[column].empty() &&
-          titles[column] == titles[names[0]])
-        tell(say(kTitleTwice, column + 1, shown(titles[column])));
+    report_other_names(rows);
+    if (trusts_names() && rows.size() == 1 && titles.size() > 1) tell(say(kOneRow));
     return people;
+  }
+
+  /// A list in two blocks, or a list of teams, has a second column in which each row has another full name.
+  void report_other_names(const std::vector<ListedRow>& rows) const {
+    const std::vector<std::size_t>& own = table_.name_columns();
+    std::set<std::string> words;
+    for (const ListedRow& row : rows)
+      for (std::string& word : course::name_words(row.person.name)) words.insert(std::move(word));
+    const auto is_other_name = [&](const std::string& cell) {
+      const std::vector<std::string> its = course::name_words(cell);
+      return looks_like_name(cell) && std::ranges::none_of(cell, is_digit) && its.size() > 1 &&
+             its.back().size() > 1 &&
+             !std::ranges::all_of(its, [&](const std::string& word) { return words.contains(word); });
+    };
+    for (std::size_t column = 0; column < table_.rows()[0].size(); ++column)
+      if (const std::set<std::string> values = values_in(column);
+          std::ranges::count(own, column) == 0 && column != status_column() && values.size() > 1 &&
+          values.size() + 1 >= rows.size() && std::ranges::all_of(values, is_other_name))
+        tell(say(kOtherNames, column + 1, shown(*values.begin())));
   }
 
   std::set<std::string> values_in(std::size_t column) const {

@@ -1,9 +1,10 @@
-#include "sim/grading/corrections.hpp"
+// The corrections of shipped exercises that can change the points of a released key.
 
 #include <algorithm>
 #include <span>
 
 #include "sim/base/say.hpp"
+#include "sim/grading/key.hpp"
 
 namespace netsplit::grading {
 namespace {

@@ -21,10 +21,12 @@ constexpr Text kLabInDoubt{
 constexpr Text kLabMisfit{"not marked, because the program does not fit the lab: {}",
                           "sin calificar, porque el programa no encaja en la práctica: {}"};
 constexpr Text kWhichProgram{
-    "not marked: several files are whole programs: {}. Keep one, or name it {}",
-    "sin calificar: varios archivos son programas completos: {}. Deje solo uno o llámelo {}"};
+    "not marked: several files are whole programs: {}. Keep one, or put it at the top as {}",
+    "sin calificar: varios archivos son programas completos: {}. Deje solo uno, o póngalo en la raíz con el nombre {}"};
 constexpr Text kOtherPrograms{"several files are whole programs: {}. The marked one is {}",
                               "varios archivos son programas completos: {}. Se ha calificado {}"};
+constexpr Text kOtherProgram{"the marked program is {}, because {} does not start by itself",
+                             "se ha calificado {}, porque {} no arranca por sí solo"};
 constexpr Text kSeeFirstStage{"see stage 1", "véase la fase 1"};
 
 /// Each start can take 30 s.
@@ -45,8 +47,8 @@ bool has_skeleton_name(const std::string& file, const labs::Lab& lab) {
   return std::filesystem::path(file).stem() == labs::skeleton_name(lab.name);
 }
 
-/// The files that declare a protocol. One with the skeleton's name comes first. Throws the error of the
-/// likeliest file if it has that name, or if no file starts.
+/// The files that declare a protocol. One with the skeleton's name comes first. If there is none, it throws
+/// BadInput with the error of each file.
 std::vector<std::string> whole_programs(const labs::Lab& lab, const std::vector<SourceFile>& files,
                                         const Sandbox& sandbox) {
   std::vector<const SourceFile*> candidates;
@@ -61,16 +63,16 @@ std::vector<std::string> whole_programs(const labs::Lab& lab, const std::vector<
   candidates.erase(copies.begin(), copies.end());
   candidates.resize(std::min(candidates.size(), kMostStartedFiles));
   std::vector<std::string> whole;
-  std::exception_ptr first_error;
+  Problems errors;
   for (const SourceFile* const file : candidates) try {
       programs::start_programs({sandbox.command(file->path)}, {});
       whole.push_back(file->path);
-    } catch (const BadInput&) {
-      if (whole.empty() && has_skeleton_name(file->path, lab)) throw;
-      if (!first_error) first_error = std::current_exception();
+    } catch (const BadInput& error) {
+      const UserText why = error.problems().sorted().front().message;
+      errors.add({.message = candidates.size() == 1 ? why : joined(both(printable(file->path)), ": ", why)});
     }
   INVARIANT(!candidates.empty(), "a submission has a program");
-  if (whole.empty()) std::rethrow_exception(first_error);
+  if (whole.empty()) throw BadInput(std::move(errors));
   return whole;
 }
 
@@ -106,7 +108,12 @@ LabMarks marks_in_sandbox(const labs::Lab& lab, const std::vector<SourceFile>& f
   for (const std::string& file : whole) names.push_back(shown(file, 80));
   const std::string listed = fmt::to_string(fmt::join(names, ", "));
   const auto is_named = [&](const std::string& file) { return has_skeleton_name(file, lab); };
-  if (whole.size() > 1 && std::ranges::count_if(whole, is_named) != 1)
+  // A file in a deeper folder may be a backup.
+  const auto is_higher = [&](const std::string& file) {
+    return std::ranges::count(file, '/') < std::ranges::count(whole.front(), '/');
+  };
+  if (whole.size() > 1 &&
+      (std::ranges::count_if(whole, is_named) != 1 || std::ranges::any_of(whole, is_higher)))
     return {{unmarked(
         say(kWhichProgram, listed,
             labs::skeleton_name(lab.name) + std::filesystem::path(whole[0]).extension().string()))}};
@@ -114,6 +121,8 @@ LabMarks marks_in_sandbox(const labs::Lab& lab, const std::vector<SourceFile>& f
   LabMarks result = stage_marks(lab, options);
   UserText& remark = result.marks.front().remark;
   if (whole.size() > 1) remark = joined(remark, "; ", say(kOtherPrograms, listed, names.front()));
+  if (!is_named(whole.front()) && std::ranges::any_of(files, is_named, &SourceFile::path))
+    remark = joined(remark, "; ", say(kOtherProgram, names.front(), labs::skeleton_name(lab.name)));
   return result;
 }
 

@@ -36,8 +36,9 @@ constexpr Text kOnlySubmission{
     "esta es la única entrega. Si es la carpeta de toda la clase, pase a grade esa carpeta"};
 constexpr Text kHugeSubmission{"not marked: a program may have at most {} files and {} MB",
                                "sin calificar: un programa puede tener como máximo {} archivos y {} MB"};
-constexpr Text kTwinName{"{} has the same name. Both are marked. Decide which one counts",
-                         "{} tiene el mismo nombre. Se califican las dos entregas. Decida cuál cuenta"};
+constexpr Text kTwinName{
+    "this row is {}, and {} has the same name. Both are marked. Decide which one counts",
+    "esta fila es {}, y {} tiene el mismo nombre. Se califican las dos entregas. Decida cuál cuenta"};
 
 constexpr std::size_t kMostProgramFiles = 200, kMostProgramMegabytes = 2, kListedFiles = 3;
 constexpr std::size_t kMostProgramBytes = kMostProgramMegabytes * 1'000'000;
@@ -179,8 +180,8 @@ void note_twins(std::vector<LabSubmission>& all) {
         course::have_other_numbers(first.person, second.person))
       continue;
     first.has_twin = second.has_twin = true;
-    first.remarks.push_back(say(kTwinName, shown(second.place, 80)));
-    second.remarks.push_back(say(kTwinName, shown(first.place, 80)));
+    first.remarks.push_back(say(kTwinName, shown(first.place, 80), shown(second.place, 80)));
+    second.remarks.push_back(say(kTwinName, shown(second.place, 80), shown(first.place, 80)));
   }
 }
 

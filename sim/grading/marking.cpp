@@ -8,7 +8,6 @@
 #include "sim/course/puzzle.hpp"
 #include "sim/course/quiz.hpp"
 #include "sim/grading/assign.hpp"
-#include "sim/grading/corrections.hpp"
 #include "sim/grading/packed_marks.hpp"
 #include "sim/grading/predictions.hpp"
 #include "sim/scenario/shipped.hpp"

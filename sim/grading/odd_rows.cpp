@@ -36,7 +36,9 @@ void add_differences(const std::vector<ListedRow>& rows, std::size_t column, std
     if (looks_like_identifier(cell) && !identifiers.insert(cell).second) return;
     hashes += looks_like_hash(cell) ? 1U : 0U;
   }
-  if (2 * identifiers.size() < rows.size()) return;
+  const auto named =
+      std::ranges::count_if(rows, [](const ListedRow& row) { return !row.person.name.empty(); });
+  if (2 * std::ssize(identifiers) < named) return;
   for (std::size_t row = 0; row < rows.size(); ++row) {
     const std::string& cell = rows[row].others[column];
     differences[row] += cell.empty() ? 1 : hashes == 1 && looks_like_hash(cell) ? kOddDifferences : 0;

@@ -29,6 +29,7 @@ constexpr Text kOtherRun{
     "The run passes when it is repeated. Look for global variables and for the real clock.",
     "Al repetirla, la ejecución no falla. Busque variables globales o usos del reloj real."};
 constexpr Text kTeachersHint{"Hint: {}", "Pista: {}"}, kProgramWarning{"Warning: {}", "Aviso: {}"};
+constexpr Text kSeenValues{"Values: {}.", "Valores: {}."};
 constexpr Text kLeftOutEvents{"{0} {0:event|events} left out", "{0} {0:evento omitido|eventos omitidos}"};
 
 constexpr std::size_t kMainEvents = 30, kLastEvents = 4, kDrawnEvents = 14;
@@ -54,7 +55,7 @@ void add_values(const Simulation& run, const RunReport::Expected& row, Failure& 
     for (const auto& reading : row.judgement.witness->readings)
       if (UserText objection = programs::objection_of_check(run.stacks(), reading.text); !objection.empty())
         failure.sentences.push_back(std::move(objection));
-  if (failure.sentences.size() == 1) failure.sentences.push_back(row.first);
+  if (failure.sentences.size() == 1) failure.sentences.push_back(say(kSeenValues, row.first));
 }
 
 Failure judged_failure(const Simulation& run, Language language) {

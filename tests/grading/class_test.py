@@ -317,7 +317,8 @@ class Lists(Assignment):
         text = "Sukarno\nRuiz, Ana\nKing, Jr., Martin\nLee, Bo"
         self.assertIn("add --name-column 1.", self.read(text, 0))
         self.assertIn('4 students, from "Sukarno" to "Lee, Bo"', self.read(text, 0, "--name-column", "1"))
-        self.assertIn("Column 3 has the title", self.read("Name,,Name\nAna Ruiz,,Jo Kim\nBo Lee,,Al Roy", 0))
+        self.assertIn("Column 3 has other names", self.read("Name,,Name\nAna Ruiz,,Jo Kim\nBo Lee,,Al Roy", 0))
+        self.assertIn("only one row", self.read("Ana Ruiz; Bo Lee; Jo Kim", 0, "--name-column", "1"))
 
     def test_a_roster_of_github_gives_its_identifiers(self):
         roster = "identifier,github_username,github_id,name\ns1@x.edu,lg,9001,Wei\ns2@x.edu,co,9002,coder99"

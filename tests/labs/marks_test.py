@@ -129,6 +129,14 @@ class Folders(Case):
         self.assertEqual(self.grade("in.zip"), {"aruiz": "2", "kimjo 1236": "5", "Muñoz": ""})
         self.assertIn('"Muñoz.zip" is damaged', self.printed)
 
+    def test_the_skeletons_name_decides_only_among_whole_programs_at_the_top(self):
+        main = "from my_cart import MyCart\nfrom netsplit import run\nrun(MyCart)\n"
+        self.write({"my_cart.py": SPLIT["src/cart_logic.py"], "main.py": main}, "in/ana")
+        self.write({"my_cart.py": SPLIT["src/cart_logic.py"], "main.py": main + "("}, "in/bo")
+        self.write({"old/my_cart.py": SAME_TAGS, "final.py": RIGHT}, "in/eva")
+        self.assertEqual(self.grade("in"), {"ana": "5", "bo": "0", "eva": ""})
+        self.assertRegex(self.printed, "main.py: .*SyntaxError")
+
     def test_one_late_student_and_an_empty_folder(self):
         self.write({"in.zip": zipped({"ana/" + name: text for name, text in SPLIT.items()})})
         self.assertEqual(self.grade("in.zip"), {"ana": "5"})

@@ -67,8 +67,8 @@ class Mistakes(Lab):
                     runs = []
                     for seed in SEEDS:
                         line = self.check(1, lab, mistake.source(lab), "-q", "-j1", "--stage", mistake.stage, "--seed", seed)
-                        runs.append(line.split(": run ")[1].split()[0])
-                        if runs == runs[:1] * FEW:
+                        runs.append(int(line.split(": run ")[1].split()[0]))
+                        if len(runs) == FEW and max(runs) - min(runs) < FEW:
                             break
                     print(f"{lab}, {mistake.rule}: {mistake.stage} fails in the runs", *runs, flush=True)
 

@@ -35,7 +35,7 @@ const std::vector<Library>& libraries() {
       {"boost/", {"sim/net/", "sim/base/encoding.cpp", "sim/programs/load.cpp", "gui/page/live_cluster.cpp"}},
       {"pugixml", {"sim/net/", "sim/course/picture_check.cpp"}},
       {"zlib", {"sim/clusters/logs/gzip.cpp"}},
-      {"archive", {"sim/course/hand_ins.cpp", "sim/clusters/logs/unpack.cpp"}},
+      {"archive", {"sim/course/stored_files.cpp", "sim/clusters/logs/unpack.cpp"}},
       {"utf8proc", {"sim/course/person.cpp"}},
       {"yaml-cpp/", {"sim/clusters/config/yaml_parser.cpp"}},
       {"Q", {"gui/"}},

@@ -1,12 +1,9 @@
 // netsplit lab --gradescope: writes an autograder. It holds this program with its libraries, so Gradescope's
 // image needs no build.
 
-#if __has_include(<link.h>)
-#include <link.h>
-#endif
-
 #include <vector>
 
+#include "sim/base/platform.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/cli/course/lab_parts.hpp"
@@ -28,22 +25,11 @@ constexpr Text kAutograderWritten{
     "The autograder is in {0}. It gives {1} {1:point|points}. Keep its seed.txt secret. It follows Gradescope's specification, but has not run on Gradescope, so test it there with a solution. To pack it for the upload:",
     "El corrector está en {0}. Otorga {1} {1:punto|puntos}. No comparta su seed.txt. Sigue la especificación de Gradescope, pero no se ha ejecutado en Gradescope, así que pruébelo allí con una solución. Para empaquetarlo y subirlo:"};
 
-/// The shared libraries of this process, with the dynamic loader. Empty on a system that Gradescope does not
-/// run.
-std::vector<std::filesystem::path> loaded_libraries() {
-  std::vector<std::filesystem::path> paths;
-#if defined(__linux__) && defined(__x86_64__)
-  dl_iterate_phdr(
-      [](dl_phdr_info* library, std::size_t /*size*/, void* all) {
-        // The program itself and the kernel's library have no path.
-        if (const std::filesystem::path path = library->dlpi_name; path.has_parent_path())
-          static_cast<std::vector<std::filesystem::path>*>(all)->push_back(path);
-        return 0;
-      },
-      &paths);
+#ifdef __x86_64__
+constexpr bool kHasGradescopesProcessor = true;
+#else
+constexpr bool kHasGradescopesProcessor = false;
 #endif
-  return paths;
-}
 
 /// Lays out what `grade --lab` needs, as NETSPLIT_HOME expects it.
 void copy_netsplit(const std::vector<std::filesystem::path>& libraries, const std::filesystem::path& home) {
@@ -51,7 +37,7 @@ void copy_netsplit(const std::vector<std::filesystem::path>& libraries, const st
   for (const char* folder : {"lib", "scenarios", "sim/programs"}) fs::create_directories(home / folder);
   // A ZIP file may lose an empty folder.
   write_file((home / "scenarios/README").string(), "This folder marks netsplit's home.\n");
-  fs::copy_file("/proc/self/exe", home / "netsplit");
+  fs::copy_file(platform::own_executable(), home / "netsplit");
   for (const fs::path& library : libraries) fs::copy_file(library, home / "lib" / library.filename());
   for (const char* folder : {"modules", "templates"})
     fs::copy(fs::path(programs::programs_folder()) / folder, home / "sim/programs" / folder);
@@ -62,8 +48,8 @@ void copy_netsplit(const std::vector<std::filesystem::path>& libraries, const st
 void write_autograder(const labs::Lab& lab, const std::filesystem::path& folder,
                       const Dialogue& dialogue) try {
   namespace fs = std::filesystem;
-  const std::vector<fs::path> libraries = loaded_libraries();
-  if (libraries.empty()) throw BadInput("--gradescope", say(kAutograderSystem));
+  const std::vector<fs::path> libraries = platform::loaded_libraries();
+  if (libraries.empty() || !kHasGradescopesProcessor) throw BadInput("--gradescope", say(kAutograderSystem));
   // An earlier autograder keeps its seed.
   if (fs::exists(folder) && !fs::is_empty(folder) && !fs::exists(folder / "netsplit_results.py"))
     throw BadInput(printable(folder.string()), say(kAutograderFolder), say(kAutograderFolderHint));

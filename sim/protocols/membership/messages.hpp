@@ -230,7 +230,7 @@ struct SeedsSilent {
 /// Mark: a seed node answers after SeedsSilent. The node may still have to wait for its welcome.
 struct SeedAnswers {
   static constexpr std::string_view name = "seed-answers";
-  static constexpr std::string_view spanish = "responde una semilla";
+  static constexpr std::string_view spanish = "pide entrar";
   static constexpr std::string_view ends = "seeds-silent";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} {nodes:asks|ask} to join", "{node} {nodes:pide|piden} entrar"};
