@@ -1,5 +1,7 @@
 #include "sim/labs/standalone.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "sim/course/csv.hpp"

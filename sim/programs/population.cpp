@@ -196,7 +196,7 @@ struct EffectReader {
   FindNode find;
   NodeId self;
   /// For the check: the new values of fields, and the messages.
-  Line changed{}, sent{};
+  Line changed, sent;
 };
 
 class ProgramPopulation final : public Population {

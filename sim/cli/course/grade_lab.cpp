@@ -68,7 +68,7 @@ std::vector<std::size_t> rows_of_owner(const grading::Worksheet& worksheet, cons
       row && course::plain_name(owner.name + " " + owner.participant)
                      .find(course::plain_name(worksheet.people()[*row].name)) != std::string::npos)
     return {*row};
-  std::vector<std::size_t> named = listed.with_name(owner, course::Likeness::rotated);
+  const std::vector<std::size_t> named = listed.with_name(owner, course::Likeness::rotated);
   return named.size() == 1 ? named : std::vector<std::size_t>{};
 }
 

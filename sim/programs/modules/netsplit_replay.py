@@ -33,7 +33,7 @@ def replay(handle: Callable[[Json], None]) -> None:
     events = [line for line in lines[1:] if line["node"] == node]
     has_debugger = sys.gettrace() is not None or any(name in sys.modules for name in _EDITORS)
     for line in events:
-        event = {**line["event"], "id": 1}
+        event: Json = {**line["event"], "id": 1}
         _show(f"{line['time']:>9}  {_heading(node, event)}")
         if event["on"] == "start" and line is not events[0]:
             print(" " * 14 + "The node has crashed, and has only its saved values.")
