@@ -30,6 +30,7 @@ Json in_two_languages(const UserText& text) { return {{"en", text.en}, {"es", te
 std::vector<std::pair<std::string, std::string>> standalone_files(const Lab& lab) {
   std::vector<std::pair<std::string, std::string>> files;
   const std::vector<std::string> checks = lab.checks();
+  files.reserve(checks.size());
   for (const std::string& check : checks)
     files.emplace_back(fmt::format("check-{}.py", files.size() + 1),
                        course::saved_text(check, kLargestLabFile).value_or(""));
