@@ -59,8 +59,10 @@ std::vector<std::string> whole_programs(const labs::Lab& lab, const std::vector<
     return std::tuple(has_skeleton_name(file->path, lab), file->text.size(), std::string_view(file->path));
   });
   // A student may hand in a file, and a ZIP file with its copy.
-  const auto copies = std::ranges::unique(candidates, {}, &SourceFile::text);
-  candidates.erase(copies.begin(), copies.end());
+  const auto is_copy = [](const SourceFile* one, const SourceFile* other) {
+    return one->text == other->text;
+  };
+  candidates.erase(std::unique(candidates.begin(), candidates.end(), is_copy), candidates.end());
   candidates.resize(std::min(candidates.size(), kMostStartedFiles));
   std::vector<std::string> whole;
   Problems errors;
