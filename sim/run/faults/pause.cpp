@@ -1,6 +1,7 @@
 // Nodes that stand still: their events wait, and are handled when they go on.
 
 #include "sim/base/invariant.hpp"
+#include "sim/run/calls.hpp"
 #include "sim/run/faults/faults.hpp"
 
 namespace netsplit {
