@@ -17,7 +17,8 @@ constexpr Text kStudyUnfinished{"the run has too many events", "la ejecución ti
 constexpr Text kStudyFailed{"failed requests", "peticiones fallidas"},
     kStudyWaiting{"requests that still wait", "peticiones que siguen sin respuesta"},
     kStudyEndsIn{"runs that end with: {}", "ejecuciones que acaban con: {}"},
-    kStudyUnmet{"runs with a failed expectation", "ejecuciones que incumplen una expectativa"},
+    kStudyUnmet{"runs with a failed or untested expectation",
+                "ejecuciones con alguna expectativa incumplida o sin probar"},
     kStudyOnlyOk{"successful requests only", "solo las peticiones con éxito"};
 
 std::shared_ptr<const Blueprint> study_blueprint(const Draft& draft, const std::string& value,
@@ -75,7 +76,8 @@ std::vector<SeedStudy::Figure> SeedStudy::figures_of(const Simulation& run) {
   for (const RunEnding::Amount& state : ending.bad_states)
     figures.push_back({{ending.entry(state).name, say(kStudyEndsIn, plain_name(ending.entry(state)))}, 1});
   const auto& stated = run.blueprint().scenario.expectations;
-  if (const bool fails = !failed_expectations(run, stated.size()).empty();
+  if (const bool fails =
+          !failed_expectations(run, stated.size()).empty() || untested_expectations(run, stated.size()) > 0;
       fails || !std::ranges::all_of(stated, &ExpectationSpec::is_invariant))
     figures.push_back({{"unmet", say(kStudyUnmet)}, fails ? 1.0 : 0.0});
   return figures;

@@ -17,7 +17,11 @@ namespace {
 constexpr Text kStudyApart{"{0}: {1} with {2}, and {3} with {4}.", "{0}: {1} con {2}, y {3} con {4}."},
     kStudyAlike{"{0}: {1} with each value.", "{0}: {1} con todos los valores."},
     kStudyChance{"This difference may be chance.", "Esta diferencia puede deberse al azar."},
-    kStudyNoValue{"no value", "sin valor"}, kStudySome{"in {0} of {1} runs", "en {0} de {1} ejecuciones"},
+    kStudyNoValue{"not measured", "sin medir"},
+    kStudyMissing{
+        "{0}: with {1}, no run has measured it. The runs may be too short for it.",
+        "{0}: con {1}, ninguna ejecución lo ha medido. Puede que las ejecuciones sean demasiado cortas."},
+    kStudySome{"in {0} of {1} runs", "en {0} de {1} ejecuciones"},
     kStudyLegend{
         "A bar is the mean of {} seeds, and a dot is one run. ± is the 95 % interval of the mean.",
         "Cada barra es la media de {} semillas, y cada punto, una ejecución. ± es el intervalo del 95 % de la media."};
@@ -47,7 +51,9 @@ UserText finding_of(const StudyColumn& column, const SeedStudy& study) {
   for (std::size_t row = 0; row < column.samples.size(); ++row)
     if (const auto mean = batch::estimate(column.samples[row]))
       means.emplace_back(*mean, study.values()[row]);
-  if (means.size() < std::max<std::size_t>(2, column.samples.size())) return column.title;
+  for (std::size_t row = 0; row < column.samples.size(); ++row)
+    if (column.samples[row].empty()) return say(kStudyMissing, column.title, study.values()[row]);
+  if (means.size() < 2) return column.title;
   std::ranges::stable_sort(means, {}, [](const auto& one) { return one.first.mean; });
   const auto& [low, with_low] = means.front();
   const auto& [high, with_high] = means.back();
@@ -77,6 +83,7 @@ pictures::Slides chart_of(const StudyColumn& column, const SeedStudy& study) {
         text_shape(both(study.values()[row]), line.take_left(kNames), {kLetters, Paint::text, true}));
     page.push_back(text_shape(mean_text(column, row, study), line.take_right(kMeans),
                               {kLetters, Paint::text, false, Align::right}));
+    if (runs.empty()) continue;
     const Box bar{line.x, line.y + pitch * 0.15,
                   std::max(3.0, scale * batch::estimate(runs).value_or(batch::Estimate{}).mean), pitch * 0.7};
     page.push_back(box_shape(Depth::fill, bar, 4, is_harm ? Paint::harm_soft : Paint::accent_soft,

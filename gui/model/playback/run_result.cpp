@@ -14,6 +14,8 @@ namespace {
 
 constexpr Text kResultUnmet{"{0} of {1} {1:expectation|expectations} {0:is|are} not met",
                             "no se {0:cumple|cumplen} {0} de {1} {1:expectativa|expectativas}"};
+constexpr Text kResultUntested{"the run could not test {0} {0:expectation|expectations}",
+                               "la ejecución no pudo probar {0} {0:expectativa|expectativas}"};
 constexpr Text kResultNoneFails{"no request fails", "no falla ninguna petición"};
 constexpr Text kResultGone{"this does not happen", "esto no ocurre"};
 constexpr Text kResultFrom{"measured from {} on", "medido a partir de {}"};
@@ -110,6 +112,15 @@ std::vector<std::size_t> failed_expectations(const Simulation& run, std::size_t 
   return unmet;
 }
 
+std::size_t untested_expectations(const Simulation& run, std::size_t stated) {
+  std::size_t count = 0;
+  for (std::size_t e = 0; e < stated; ++e)
+    if (run.judge().judgements()[e].verdict == Verdict::not_reached &&
+        !run.blueprint().scenario.expectations[e].is_invariant)
+      ++count;
+  return count;
+}
+
 RunResult result_of(const Simulation& run, std::size_t stated) {
   if (run.state() != Simulation::State::finished) return {say(kResultUnfinished), {}, true};
   const RunEnding ending = ending_of(run);
@@ -125,6 +136,9 @@ RunResult result_of(const Simulation& run, std::size_t stated) {
     if (result.is_bad) result.rest = joined(result.rest, "; ", count);
     else result = {count, result.whole(), true, {}, unmet.front()};
   }
+  if (const std::size_t untested = untested_expectations(run, stated); untested > 0)
+    (result.lead.empty() ? result.lead : result.rest) =
+        joined(result.lead.empty() ? UserText{} : result.rest, "; ", say(kResultUntested, untested));
   if (result.lead.empty()) result.lead = say(kResultNothing);
   if (const Duration from = run.blueprint().scenario.measure_from; from > Duration{0})
     result.rest = joined(result.rest, "; ", say(kResultFrom, both(from)));

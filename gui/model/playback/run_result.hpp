@@ -28,6 +28,8 @@ struct RunResult {
 
 /// The positions of the first `stated` expectations that fail. A lesson adds further ones.
 std::vector<std::size_t> failed_expectations(const Simulation& run, std::size_t stated);
+/// How many of them the run could not test. The invariants of protocols do not count.
+std::size_t untested_expectations(const Simulation& run, std::size_t stated);
 
 RunResult result_of(const Simulation& run, std::size_t stated);
 

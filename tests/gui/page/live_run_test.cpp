@@ -243,6 +243,26 @@ TEST_CASE("a study's share of failed requests follows the length of the outage")
     CHECK(answer_of(run, Json(question).add("values", wrong)).find("problems") != nullptr);
 }
 
+TEST_CASE("a study does not let a run without a result look good") {
+  LiveRun run;
+  Json question{{"ask", "study"},
+                {"file", "x.json"},
+                {"setting", "/timeline/0/at"},
+                {"values", "1s, 9500ms"},
+                {"seeds", "2"}};
+  // The second download is still in transit at the end.
+  question.add("text",
+               R"({"length": "10s", "nodes": {"shop": {"stack": ["bulk"]}, "ana": {"stack": ["bulk"]}},
+    "network": {"delay": "1s"}, "expect": [{"finally": "max(bulk.delay) < 5s"}],
+    "timeline": [{"at": "1s", "do": "bulk.send", "on": "shop", "to": "ana", "size": "1kB"}]})");
+  Json answer = answer_of(run, question);
+  REQUIRE(answer.find("done") != nullptr);
+  while (answer["done"].integer() < 4) answer = answer_of(run, {{"ask", "study"}});
+  const std::string text = to_json_text(answer);
+  CHECK(text.find("with 9500ms, no run has measured it") != std::string::npos);
+  CHECK(text.find("untested expectation: 0 % with 1s, and 100 % with 9500ms") != std::string::npos);
+}
+
 TEST_CASE("the parts of a web application connect themselves in any order") {
   LiveRun run;
   std::vector<std::string> buttons{"add:balancer", "add:db", "add:users", "add:web"};
