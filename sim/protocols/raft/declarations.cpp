@@ -8,10 +8,17 @@ namespace {
 
 using Seen = Sight<Raft>;
 
+/// Servers whose first voters have no node in common form separate clusters.
+bool share_cluster(const Seen& a, const Seen& b) {
+  const NodeSet &of_a = a.of.durable.first_voters, &of_b = b.of.durable.first_voters;
+  return of_a.empty() || of_b.empty() || std::ranges::find_first_of(of_a, of_b) != of_a.end();
+}
+
 /// Applies a test in both directions.
 template <bool (*violates)(const Server&, const Evidence&)>
 bool either_violates(const Seen& a, const Seen& b, bool) {
-  return violates(a.of.server(), b.of.durable.evidence) || violates(b.of.server(), a.of.durable.evidence);
+  return share_cluster(a, b) &&
+         (violates(a.of.server(), b.of.durable.evidence) || violates(b.of.server(), a.of.durable.evidence));
 }
 
 constexpr std::string_view kStates[] = {kRoles[0], kRoles[1], kRoles[2], kRoles[3], "learner", "non-member"};
@@ -51,7 +58,7 @@ const Property Raft::properties[] = {
 constexpr PairProperty<Raft> Raft::pair_properties[] = {
     {"two-leaders-in-a-term",
      [](const Seen& a, const Seen& b, bool) {
-       return led_the_same_term(a.of.durable.evidence, b.of.durable.evidence);
+       return share_cluster(a, b) && led_the_same_term(a.of.durable.evidence, b.of.durable.evidence);
      },
      {"two servers were elected in the same term", "dos servidores fueron elegidos en el mismo mandato"},
      Better::less,
@@ -61,7 +68,7 @@ constexpr PairProperty<Raft> Raft::pair_properties[] = {
      true},
     {"logs-mismatch",
      [](const Seen& a, const Seen& b, bool) {
-       return differ_before_common_entry(a.of.server().log(), b.of.server().log());
+       return share_cluster(a, b) && differ_before_common_entry(a.of.server().log(), b.of.server().log());
      },
      {"two logs share an entry, but differ before it",
       "dos registros comparten una entrada, pero difieren antes de ella"},

@@ -44,6 +44,7 @@ void Raft::Runtime::allow_read(const ReadAnswer& answer) {
 
 void Raft::on_start(Ctx& ctx) {
   started_ = ctx.cause();
+  durable.first_voters = ctx.config().voters;
   step(ctx, [&](Host& host) {
     const bool is_new = server().self() == kNobody;
     durable.server = Server(host, ctx.self(), ctx.config().rules(), recover(ctx));

@@ -73,6 +73,8 @@ struct Raft final : consensus::Service {
     Evidence evidence;
     /// Serves only `why`: the event in which the server got its present voters.
     EventId changed_voters = kNoEvent;
+    /// Serves only the invariants: the parameter `voters`, which tells separate clusters apart.
+    NodeSet first_voters;
   };
   Durable durable;
 
