@@ -52,7 +52,7 @@ constexpr std::pair<Release, std::string_view> kAddedNames[] = {
      "singleton.lease-heartbeat-interval, singleton.lease-operation-timeout"},
     {Release::current,
      "bank-books.overdue-after, membership.stops-layers-first, patroni.quorum-commit, "
-     "patroni.synchronous-commit, patroni.adjusts-timers"},
+     "patroni.synchronous-commit, patroni.adjusts-timers, shard-controller"},
 };
 
 std::vector<std::string> names_in(const Scenario& scenario) {
