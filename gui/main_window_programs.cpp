@@ -17,8 +17,8 @@ constexpr Text kUseProgram{"Use my program…", "Usar mi programa…"},
     kDropPrograms{"Stop using my program", "Dejar de usar mi programa"};
 constexpr Text kChooseProgram{"Choose a program. It runs with your rights",
                               "Elija un programa. Se ejecutará con sus permisos"};
-constexpr Text kProgramFilter{"Python and Elixir (*.py *.exs);;Executable files (*)",
-                              "Python y Elixir (*.py *.exs);;Archivos ejecutables (*)"};
+constexpr Text kProgramFilter{"Python, Elixir and Java (*.py *.exs *.java);;Executable files (*)",
+                              "Python, Elixir y Java (*.py *.exs *.java);;Archivos ejecutables (*)"};
 constexpr Text kProgramInUse{"Your program provides {}. Save its file to run it again.",
                              "Su programa aporta {}. Guarde el archivo para volver a ejecutarlo."};
 constexpr Text kEarlierRun{"The window still shows the earlier run.",

@@ -70,8 +70,8 @@ void add_time_field(const Sheet& sheet, const FieldSlot& slot, Duration length, 
 void add_program_field(const Sheet& sheet, const FieldSlot& slot) {
   QLabel* note = sheet.text(course::program_note(slot.answer()), Sheet::Style::remark);
   sheet.button(say(kSheetChooseFile), [slot, note, &desk = sheet.desk()] {
-    const QString file = QFileDialog::getOpenFileName(note->window(), QString(), QString(),
-                                                      QStringLiteral("Python, Elixir (*.py *.exs)"));
+    const QString file = QFileDialog::getOpenFileName(
+        note->window(), QString(), QString(), QStringLiteral("Python, Elixir, Java (*.py *.exs *.java)"));
     if (file.isEmpty()) return;
     const auto program = course::program_answer(file.toStdString());
     if (program) slot.keep(*program);

@@ -2,6 +2,8 @@
 
 #include <emscripten/emscripten.h>
 
+#include <filesystem>
+
 #include "gui/page/replay_page.hpp"
 #include "sim/labs/attempt.hpp"
 #include "sim/programs/load.hpp"
@@ -12,9 +14,11 @@ namespace netsplit {
 namespace {
 
 /// Sends the data of the run page. The feedback is complete without it, so an error only leaves it out.
-void post_failing_run(const std::string& program, const std::string& scenario, const std::string& check) try {
+void post_failing_run(const std::string& scenario, const Json& commands) try {
   gui::Draft draft("lab.json", json_or_text(scenario), {});
-  draft.use_programs(programs::start_programs(labs::commands_of(programs::command_for(program), check), {}));
+  std::vector<std::string> words;
+  for (const Json& command : commands.items()) words.push_back(command.text());
+  draft.use_programs(programs::start_programs(words, {}));
   Problems problems;
   const auto blueprint = draft.blueprint(problems);
   if (!blueprint) throw BadInput(std::move(problems));
@@ -33,14 +37,20 @@ Json attempt_lab(const std::string& program, std::uint64_t seed, Language langua
                     {"line", line_of(progress, lab).in(language)}};
     post_to_page(to_json_text(news).c_str());
   };
-  const labs::Attempt attempt = labs::attempt(
-      lab, {.program = programs::command_for(program), .seed = seed, .language = language, .tell = tell});
+  const std::string below = std::filesystem::exists("below.py") ? programs::command_for("below.py") : "";
+  const labs::Attempt attempt = labs::attempt(lab, {.program = programs::command_for(program),
+                                                    .seed = seed,
+                                                    .language = language,
+                                                    .tell = tell,
+                                                    .below = below});
   Json answer{{"score", attempt.score.in(language)}};
   if (!attempt.feedback) return answer;
   for (const UserText& sentence : attempt.feedback->verdict) answer["verdict"].push(sentence.in(language));
   // After an error of the program, there is neither a diagram nor a run.
-  if (!attempt.feedback->diagram.empty())
-    answer.add("scenario", attempt.feedback->scenario).add("check", attempt.feedback->check);
+  if (!attempt.feedback->diagram.empty()) {
+    answer.add("scenario", attempt.feedback->scenario);
+    for (const std::string& command : attempt.feedback->commands) answer["commands"].push(command);
+  }
   return answer.add("events", attempt.feedback->events)
       .add("allEvents", attempt.feedback->all_events)
       .add("diagram", attempt.feedback->diagram);
@@ -57,11 +67,12 @@ Json attempt_lab(const std::string& program, std::uint64_t seed, Language langua
 }  // namespace
 }  // namespace netsplit
 
-/// The current folder has lab.json and its files, and the program as program.py.
+/// The current folder has lab.json and its files, the program as program.py, and perhaps a second one as
+/// below.py.
 extern "C" EMSCRIPTEN_KEEPALIVE void netsplit_lab(unsigned seed, bool is_spanish) {
   using namespace netsplit;
   const Json answer = attempt_lab("program.py", seed, is_spanish ? Language::spanish : Language::english);
   post_to_page(to_json_text(answer).c_str());
   if (const Json* const scenario = answer.find("scenario"))
-    post_failing_run("program.py", scenario->text(), answer.find("check")->text());
+    post_failing_run(scenario->text(), *answer.find("commands"));
 }

@@ -208,14 +208,14 @@ Exercise version_of(Exercise exercise, const std::vector<std::size_t>& options) 
 
 UserText programming_steps(const Exercise& exercise) {
   constexpr Text kWithSkeleton{
-      "Write the skeleton, complete it, and run it. For Elixir, use `--language elixir`.\n```\nnetsplit new exercise {0} --language python\nnetsplit run {0}.json --program 'python3 {0}.py'\n```",
-      "Genere el esqueleto, complételo y ejecútelo. Para Elixir, use `--language elixir`.\n```\nnetsplit new exercise {0} --language python\nnetsplit run {0}.json --program 'python3 {0}.py'\n```"};
+      "Write the skeleton, complete it, and run it. The other languages are `elixir` and `java`.\n```\nnetsplit new exercise {0} --language python\nnetsplit run {0}.json --program 'python3 {0}.py'\n```",
+      "Genere el esqueleto, complételo y ejecútelo. Los otros lenguajes son `elixir` y `java`.\n```\nnetsplit new exercise {0} --language python\nnetsplit run {0}.json --program 'python3 {0}.py'\n```"};
   constexpr Text kWithoutSkeleton{
       "Run your program in the folder of the course:\n```\nnetsplit run {0} --program 'python3 mine.py'\n```",
       "Ejecute su programa en la carpeta del curso:\n```\nnetsplit run {0} --program 'python3 programa.py'\n```"};
   constexpr Text kShippedLab{
-      "These commands print the task and write the skeleton. For Elixir, use `--language elixir`.\n```\nnetsplit lab {0}\nnetsplit new lab {0} --language python\n```",
-      "Estas órdenes imprimen el enunciado y generan el esqueleto. Para Elixir, use `--language elixir`.\n```\nnetsplit lab {0}\nnetsplit new lab {0} --language python\n```"};
+      "These commands print the task and write the skeleton. The other languages are `elixir` and `java`.\n```\nnetsplit lab {0}\nnetsplit new lab {0} --language python\n```",
+      "Estas órdenes imprimen el enunciado y generan el esqueleto. Los otros lenguajes son `elixir` y `java`.\n```\nnetsplit lab {0}\nnetsplit new lab {0} --language python\n```"};
   constexpr Text kOwnLab{
       "Read the task and test your program in the folder of the course:\n```\nnetsplit lab {0}\nnetsplit lab {0} --with-check --program 'python3 mine.py'\n```",
       "Lea el enunciado y pruebe su programa en la carpeta del curso:\n```\nnetsplit lab {0}\nnetsplit lab {0} --with-check --program 'python3 programa.py'\n```"};

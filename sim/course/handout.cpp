@@ -15,6 +15,7 @@
 #include "sim/course/puzzle.hpp"
 #include "sim/course/reader.hpp"
 #include "sim/course/words.hpp"
+#include "sim/programs/load.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/words/words.hpp"
 
@@ -96,7 +97,8 @@ bool loads_neighbour(std::string_view source, const std::filesystem::path& file)
     std::istringstream words(line.substr(0, line.find('#')));
     std::string verb;
     words >> verb;
-    const bool is_import = file.extension() != ".exs" && (verb == "import" || verb == "from");
+    const bool is_import =
+        file.extension() != ".exs" && file.extension() != ".java" && (verb == "import" || verb == "from");
     for (std::string name; words >> name && name != "import";) {
       if (verb.starts_with("Code.") && is_beside(name)) return true;
       std::ranges::replace(name, '.', '/');
@@ -232,7 +234,7 @@ std::optional<std::size_t> option_by_words(const Handout::Field& field, const Gi
 std::optional<GivenAnswer> program_answer(const std::string& file) {
   const std::string extension = lower_case(std::filesystem::path(file).extension().string());
   const std::string source = saved_text(file, kLargestProgram).value_or("");
-  if (source.empty() || (extension != ".py" && extension != ".exs") || loads_neighbour(source, file))
+  if (source.empty() || programs::language_of(extension) == nullptr || loads_neighbour(source, file))
     return {};
   return GivenAnswer{.option_id = extension, .answer = both(source)};
 }

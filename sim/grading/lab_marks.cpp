@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <set>
+#include <variant>
 
 #include "sim/base/say.hpp"
 #include "sim/grading/packed_marks.hpp"
@@ -27,33 +28,43 @@ constexpr Text kOtherPrograms{"several files are whole programs: {}. The marked 
                               "varios archivos son programas completos: {}. Se ha calificado {}"};
 constexpr Text kOtherProgram{"the marked program is {}, because {} does not start by itself",
                              "se ha calificado {}, porque {} no arranca por sí solo"};
+constexpr Text kOtherBelow{"several files can be the second program. The marked one is {}",
+                           "varios archivos pueden ser el segundo programa. Se ha calificado {}"};
 constexpr Text kSeeFirstStage{"see stage 1", "véase la fase 1"};
 
 /// Each start can take 30 s.
 constexpr std::size_t kMostStartedFiles = 20;
 
-/// The result of one program.
-struct LabMarks {
-  /// One for each stage, or a single one that says why no stage counts.
+struct StageMarks {
+  /// One for each stage.
   std::vector<Mark> marks;
-  bool has_stages = false;
   /// "Passed 2 of 5 stages."
-  UserText score{};
+  UserText score;
+};
+/// The result of one submission. A single mark says why no stage counts.
+using LabMarks = std::variant<StageMarks, Mark>;
+
+/// The files that declare a protocol.
+struct WholePrograms {
+  /// Those with the name that a stage puts below, and the others. The likeliest file comes first.
+  std::vector<std::string> below, main;
+  /// The errors of the files that do not start.
+  Problems errors;
 };
 
 Mark unmarked(const UserText& why) { return {0, why, Mark::State::unmarked, why}; }
 
 bool has_skeleton_name(const std::string& file, const labs::Lab& lab) {
-  return std::filesystem::path(file).stem() == labs::skeleton_name(lab.name);
+  const std::filesystem::path path(file);
+  return path.filename() == labs::skeleton_file(lab.name, path.extension().string());
 }
 
-/// The files that declare a protocol. One with the skeleton's name comes first. If there is none, it throws
-/// BadInput with the error of each file.
-std::vector<std::string> whole_programs(const labs::Lab& lab, const std::vector<SourceFile>& files,
-                                        const Sandbox& sandbox) {
+/// A file with the skeleton's name comes first. Throws BadInput if no main program starts.
+WholePrograms whole_programs(const labs::Lab& lab, const std::vector<SourceFile>& files,
+                             const Sandbox& sandbox) {
   std::vector<const SourceFile*> candidates;
   for (const SourceFile& file : files)
-    if (language_of(std::filesystem::path(file.path).extension().string()) != nullptr)
+    if (programs::language_of(std::filesystem::path(file.path).extension().string()) != nullptr)
       candidates.push_back(&file);
   std::ranges::sort(candidates, std::greater(), [&](const SourceFile* file) {
     return std::tuple(has_skeleton_name(file->path, lab), file->text.size(), std::string_view(file->path));
@@ -64,17 +75,19 @@ std::vector<std::string> whole_programs(const labs::Lab& lab, const std::vector<
   };
   candidates.erase(std::unique(candidates.begin(), candidates.end(), is_copy), candidates.end());
   candidates.resize(std::min(candidates.size(), kMostStartedFiles));
-  std::vector<std::string> whole;
-  Problems errors;
+  WholePrograms whole;
   for (const SourceFile* const file : candidates) try {
-      programs::start_programs({sandbox.command(file->path)}, {});
-      whole.push_back(file->path);
+      const LoadedPrograms started = programs::start_programs({sandbox.command(file->path)}, {});
+      (lab.has_below(started.front().name) ? whole.below : whole.main).push_back(file->path);
     } catch (const BadInput& error) {
       const UserText why = error.problems().sorted().front().message;
-      errors.add({.message = candidates.size() == 1 ? why : joined(both(printable(file->path)), ": ", why)});
+      whole.errors.add(
+          {.message = candidates.size() == 1 ? why : joined(both(printable(file->path)), ": ", why)});
     }
   INVARIANT(!candidates.empty(), "a submission has a program");
-  if (whole.empty()) throw BadInput(std::move(errors));
+  if (whole.main.empty() && whole.errors.has_errors()) throw BadInput(std::move(whole.errors));
+  // The attempt then says that it does not fit.
+  if (whole.main.empty()) whole.main.swap(whole.below);
   return whole;
 }
 
@@ -83,12 +96,13 @@ LabMarks stage_marks(const labs::Lab& lab, const labs::AttemptOptions& options) 
   if (attempt.feedback && attempt.feedback->has_check_crashed) {
     UserText verdict;
     for (const UserText& sentence : attempt.feedback->verdict) verdict = joined(verdict, " ", sentence);
-    return {{unmarked(say(kLabInDoubt, short_failure(packed(verdict))))}};
+    return unmarked(say(kLabInDoubt, short_failure(packed(verdict))));
   }
-  LabMarks result{{}, true, attempt.score};
+  StageMarks result{{}, attempt.score};
   for (const labs::StageResult& stage : attempt.stages)
     result.marks.push_back(
         {stage.status == labs::StageResult::Status::passed ? 1.0 : 0.0, stage_feedback(stage, attempt, lab)});
+  result.marks.front().remark = attempt.obstacle;
   Json& files = result.marks.front().feedback;
   files[kResultEnding] = to_report_json(result_json(lab, attempt, options.language));
   if (attempt.feedback)
@@ -98,13 +112,14 @@ LabMarks stage_marks(const labs::Lab& lab, const labs::AttemptOptions& options) 
 } catch (const BadInput& error) {
   UserText all;
   for (const Problem& problem : error.problems().sorted()) all = joined(all, "; ", problem.message);
-  return {{unmarked(say(kLabMisfit, short_failure(packed(all))))}};
+  return unmarked(say(kLabMisfit, short_failure(packed(all))));
 }
 
 /// Throws BadInput if no file starts.
 LabMarks marks_in_sandbox(const labs::Lab& lab, const std::vector<SourceFile>& files, const Sandbox& sandbox,
                           labs::AttemptOptions options) {
-  const std::vector<std::string> whole = whole_programs(lab, files, sandbox);
+  const WholePrograms found = whole_programs(lab, files, sandbox);
+  const std::vector<std::string>& whole = found.main;
   std::vector<std::string> names;
   names.reserve(whole.size());
   for (const std::string& file : whole) names.push_back(shown(file, 80));
@@ -116,15 +131,24 @@ LabMarks marks_in_sandbox(const labs::Lab& lab, const std::vector<SourceFile>& f
   };
   if (whole.size() > 1 &&
       (std::ranges::count_if(whole, is_named) != 1 || std::ranges::any_of(whole, is_higher)))
-    return {{unmarked(
-        say(kWhichProgram, listed,
-            labs::skeleton_name(lab.name) + std::filesystem::path(whole[0]).extension().string()))}};
+    return unmarked(say(kWhichProgram, listed,
+                        labs::skeleton_file(lab.name, std::filesystem::path(whole[0]).extension().string())));
   options.program = sandbox.command(whole.front());
+  if (!found.below.empty()) options.below = sandbox.command(found.below.front());
   LabMarks result = stage_marks(lab, options);
-  UserText& remark = result.marks.front().remark;
+  auto* const stages = std::get_if<StageMarks>(&result);
+  UserText& remark = (stages != nullptr ? stages->marks.front() : std::get<Mark>(result)).remark;
+  if (found.below.size() > 1) remark = joined(remark, "; ", say(kOtherBelow, shown(found.below.front(), 80)));
+  // The file that does not start may be the missing second program.
+  if (stages != nullptr && !remark.empty() && found.below.empty() && found.errors.has_errors()) {
+    const UserText why = short_failure(packed(found.errors.sorted().front().message));
+    stages->marks.back().reason = joined(stages->marks.back().reason, " ", why);
+  }
   if (whole.size() > 1) remark = joined(remark, "; ", say(kOtherPrograms, listed, names.front()));
   if (!is_named(whole.front()) && std::ranges::any_of(files, is_named, &SourceFile::path))
-    remark = joined(remark, "; ", say(kOtherProgram, names.front(), labs::skeleton_name(lab.name)));
+    remark = joined(remark, "; ",
+                    say(kOtherProgram, names.front(),
+                        shown(std::ranges::find_if(files, is_named, &SourceFile::path)->path, 80)));
   return result;
 }
 
@@ -133,13 +157,14 @@ LabMarks lab_marks(const labs::Lab& lab, const std::vector<SourceFile>& files, s
   const Sandbox sandbox(files, rules, labs::allowed_seconds(lab));
   const auto done = sandbox.run([&] {
     const LabMarks result = marks_in_sandbox(lab, files, sandbox, {.seed = seed, .language = rules.language});
-    return Json{{"marks", packed_marks(result.marks)},
-                {"stages", result.has_stages},
-                {"score", packed(result.score)}};
+    const auto* const stages = std::get_if<StageMarks>(&result);
+    if (stages == nullptr) return Json{{"marks", packed_marks({std::get<Mark>(result)})}};
+    return Json{{"marks", packed_marks(stages->marks)}, {"score", packed(stages->score)}};
   });
-  if (const auto* const failure = std::get_if<Mark>(&done)) return {{*failure}};
+  if (const auto* const failure = std::get_if<Mark>(&done)) return *failure;
   const Json &json = std::get<Json>(done), &marks = *json.find("marks");
-  LabMarks result{{}, json.find("stages")->boolean(), unpacked(*json.find("score"))};
+  if (json.find("score") == nullptr) return unpacked_mark(marks, 0);
+  StageMarks result{{}, unpacked(*json.find("score"))};
   for (std::size_t m = 0; m < marks.items().size(); ++m) result.marks.push_back(unpacked_mark(marks, m));
   return result;
 }
@@ -167,14 +192,13 @@ void check_interpreters(const std::vector<LabSubmission>& submissions, const Pro
 Mark whole_lab_mark(const std::string& lab_file, const std::vector<SourceFile>& files, std::uint64_t seed,
                     const ProgramRules& rules) {
   const labs::Lab lab = labs::read_lab(lab_file);
-  const LabMarks result = lab_marks(lab, files, seed, rules);
-  if (!result.has_stages) return result.marks.front();
-  double earned = 0, all = 0;
-  for (std::size_t s = 0; s < lab.stages.size(); ++s) {
+  const LabMarks marked = lab_marks(lab, files, seed, rules);
+  if (const auto* const only = std::get_if<Mark>(&marked)) return *only;
+  const auto& result = std::get<StageMarks>(marked);
+  double earned = 0;
+  for (std::size_t s = 0; s < lab.stages.size(); ++s)
     earned += result.marks[s].share * static_cast<double>(lab.stages[s].points);
-    all += static_cast<double>(lab.stages[s].points);
-  }
-  Mark whole{.share = earned / std::max(all, 1.0), .reason = result.score};
+  Mark whole{.share = earned / std::max(static_cast<double>(lab.points()), 1.0), .reason = result.score};
   const auto failed = std::ranges::find(result.marks, 0.0, &Mark::share);
   if (failed == result.marks.end()) return whole;
   const auto stage = static_cast<std::size_t>(failed - result.marks.begin());
@@ -191,9 +215,10 @@ Marks mark_lab(const labs::Lab& lab, const std::vector<LabSubmission>& submissio
   const std::vector<Json> results = crew.map(count, [&](std::size_t task) {
     const LabSubmission& own = submissions[first + task];
     const LabMarks result =
-        own.files.empty() ? LabMarks{{unmarked(own.defect)}} : lab_marks(lab, own.files, seed, rules);
-    return packed_marks(result.has_stages ? result.marks
-                                          : for_all_stages(result.marks.front(), lab, rules.language));
+        own.files.empty() ? LabMarks{unmarked(own.defect)} : lab_marks(lab, own.files, seed, rules);
+    const auto* const stages = std::get_if<StageMarks>(&result);
+    return packed_marks(stages != nullptr ? stages->marks
+                                          : for_all_stages(std::get<Mark>(result), lab, rules.language));
   });
   Marks marks{.name = lab.name, .is_lab = true};
   for (const labs::Stage& stage : lab.stages)

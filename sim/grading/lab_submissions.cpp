@@ -91,7 +91,7 @@ bool is_archive(const std::string& name) {
 bool is_system_file(const std::string& name) { return name == "Thumbs.db" || name == "desktop.ini"; }
 
 bool is_program(const SourceFile& file) {
-  return language_of(fs::path(file.path).extension().string()) != nullptr;
+  return programs::language_of(fs::path(file.path).extension().string()) != nullptr;
 }
 bool is_blank(const SourceFile& file) { return file.text.find_first_not_of(" \t\r\n") == std::string::npos; }
 
@@ -123,7 +123,7 @@ void add_files(const std::vector<FoundFile>& found, LabSubmission& submission) {
   for (const FoundFile& file : found) {
     fs::path path = names.emplace_back(fmt::to_string(fmt::join(file.parts, "/")));
     if (const std::string extension = lower_case(path.extension().string());
-        language_of(extension) != nullptr)
+        programs::language_of(extension) != nullptr)
       path.replace_extension(extension);
     if (file.text && !is_module_copy(path)) texts.push_back({path.string(), *file.text});
   }

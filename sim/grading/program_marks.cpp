@@ -16,8 +16,8 @@ namespace {
 
 constexpr Text kProgramSkipped{"not marked: add --programs to run it",
                                "sin calificar: añada --programs para ejecutarlo"};
-constexpr Text kProgramUnfit{"this is not a program in Python or Elixir of at most 30 kB",
-                             "esto no es un programa en Python o Elixir de 30 kB como máximo"};
+constexpr Text kProgramUnfit{"this is not a program in Python, Elixir or Java of at most 30 kB",
+                             "esto no es un programa en Python, Elixir o Java de 30 kB como máximo"};
 constexpr Text kProgramUnused{"the scenario does not use a program of this name",
                               "el escenario no usa un programa con este nombre"};
 constexpr Text kSeedsFailed{"fails with {0} of {1} seeds", "falla con {0} de {1} semillas"};
@@ -67,7 +67,8 @@ Json judge_program(const course::Exercise& exercise, const std::string& command)
 Mark mark_program(const course::Exercise& exercise, const course::GivenAnswer& program,
                   const ProgramRules& rules) {
   // A spreadsheet may have doubled the line ends.
-  if (language_of(program.option_id) == nullptr || program.answer.en.size() > 2 * course::kLargestProgram)
+  if (programs::language_of(program.option_id) == nullptr ||
+      program.answer.en.size() > 2 * course::kLargestProgram)
     return {.reason = say(kProgramUnfit), .remark = say(kProgramUnfit)};
   if (rules.mode == ProgramRules::Mode::skip) return {0, say(kProgramSkipped), Mark::State::unmarked};
   const std::vector<SourceFile> files{{"program" + program.option_id, program.answer.en}};

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "sim/base/escape.hpp"
+#include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/trace/output_file.hpp"
@@ -41,6 +42,16 @@ bool runs_as_nobody(const ProgramRules& rules) {
   return rules.mode == ProgramRules::Mode::unconfined && rules.drops_root && geteuid() == 0;
 }
 
+/// The settings of Debian's JDK are links into /etc.
+std::string java_mounts() {
+  std::string mounts;
+  std::error_code none;
+  for (const auto& entry : fs::directory_iterator("/etc", none))
+    if (entry.path().filename().string().starts_with("java"))
+      mounts += fmt::format(" --ro-bind {0} {0}", shell_word(entry.path().string()));
+  return mounts;
+}
+
 /// The user nobody may not be able to read netsplit's own folder, so it gets a copy of the modules.
 void share_with_nobody(const fs::path& folder) {
   fs::copy(programs::programs_folder() + "/modules", folder / "modules");
@@ -49,15 +60,10 @@ void share_with_nobody(const fs::path& folder) {
   };
   share(folder);
   for (const auto& entry : fs::recursive_directory_iterator(folder)) share(entry.path());
+  fs::permissions(folder / "classes", fs::perms::others_write, fs::perm_options::add);
 }
 
 }  // namespace
-
-const programs::ProgramLanguage* language_of(const std::string& extension) {
-  const auto* const found =
-      std::ranges::find(programs::kProgramLanguages, extension, &programs::ProgramLanguage::extension);
-  return found == std::end(programs::kProgramLanguages) ? nullptr : found;
-}
 
 UserText short_failure(const Json& error) {
   constexpr std::size_t kLongestFailure = 400;
@@ -80,6 +86,7 @@ Sandbox::Sandbox(const std::vector<SourceFile>& files, const ProgramRules& rules
     fs::create_directories(path.parent_path(), ignored);
     write_file(path.string(), file.text);
   }
+  fs::create_directory(fs::path(folder_) / "classes");
   if (runs_as_nobody(rules)) share_with_nobody(folder_);
 }
 
@@ -106,7 +113,7 @@ std::string Sandbox::isolation() const {
                                          : " --ro-bind /dev/null " + shell_word(*path);
   return command +
          fmt::format(
-             " --dev /dev --remount-ro /dev {} --ro-bind \"$NETSPLIT_MODULES\" /modules --ro-bind {} /program --remount-ro /"
+             " --dev /dev --remount-ro /dev {} --ro-bind \"$NETSPLIT_MODULES\" /modules --ro-bind {} /program"
              " --setenv PATH /usr/local/bin:/usr/bin:/bin --setenv HOME /tmp --setenv LANG C.UTF-8 --setenv NETSPLIT_MODULES /modules"
              " --setenv PYTHONPATH /modules --setenv PYTHONHASHSEED 0 --setenv ERL_FLAGS \"$ERL_FLAGS +SDcpu 1\"",
              kSmallTmp, shell_word(folder_ + "/program"));
@@ -119,20 +126,51 @@ std::string Sandbox::without_root() const {
       kNobodyUser, shell_word(folder_ + "/modules"));
 }
 
-std::string Sandbox::command(const std::string& file) const {
-  const programs::ProgramLanguage* const language = language_of(fs::path(file).extension().string());
-  INVARIANT(language != nullptr, "the file is a program");
+std::string Sandbox::confined(const std::string& file, const std::string& words,
+                              const std::string& mounts) const {
   const bool is_confined = rules_.mode != ProgramRules::Mode::unconfined;
-  const fs::path path = fs::path(is_confined ? "/" : folder_) / "program" / file;
   // Erlang's JIT compiler needs a memory file of 64 MiB.
-  const std::string start =
-      fmt::format("prlimit --data=1000000000 --cpu={} --fsize=100000000 --core=0{} {} {}", seconds_ / 2,
-                  is_confined ? " --nproc=64" : "", language->interpreter, shell_word(path.string()));
-  const std::string home = shell_word(path.parent_path().string());
+  const std::string start = fmt::format("prlimit --data=1000000000 --cpu={} --fsize=100000000 --core=0{} {}",
+                                        seconds_ / 2, is_confined ? " --nproc=64" : "", words);
+  const std::string home = shell_word(inner_path("program/" + file).parent_path().string());
   // A program may name its other files relative to the current folder.
   if (is_confined)
-    return fmt::format("{} --chdir {} {}", isolation(), has_several_files_ ? home : "/tmp", start);
+    return fmt::format("{}{} --remount-ro / --chdir {} {}", isolation(), mounts,
+                       has_several_files_ ? home : "/tmp", start);
   return fmt::format("cd {} && {} {}", home, runs_as_nobody(rules_) ? without_root() : "", start);
+}
+
+/// The first start compiles the program. Only the compiler can write the result, and it runs no code of the
+/// student.
+std::string Sandbox::java_command(const std::string& file) const {
+  const std::string jar = fmt::format("classes/{:x}.jar", hash_name(file)),
+                    classes = shell_word(folder_ + "/classes");
+  const bool has_own_modules = rules_.mode != ProgramRules::Mode::unconfined || runs_as_nobody(rules_);
+  const fs::path modules =
+      has_own_modules ? inner_path("modules") : fs::path(programs::programs_folder()) / "modules";
+  const auto script = [&](const char* verb) {
+    return fmt::format("sh {} {} {} {}", shell_word((modules / "netsplit_java.sh").string()), verb,
+                       shell_word(inner_path(jar).string()),
+                       shell_word(inner_path("program/" + file).string()));
+  };
+  return fmt::format(
+      "{{ [ -e {} ] || {{ {}; }} }} && {}", shell_word(folder_ + "/" + jar),
+      confined(file, script("compile"), fmt::format("{} --bind {} /classes", java_mounts(), classes)),
+      confined(file, script("run"), fmt::format("{} --ro-bind {} /classes", java_mounts(), classes)));
+}
+
+fs::path Sandbox::inner_path(const std::string& path) const {
+  return fs::path(rules_.mode == ProgramRules::Mode::unconfined ? folder_ : "/") / path;
+}
+
+std::string Sandbox::command(const std::string& file) const {
+  const programs::ProgramLanguage* const language =
+      programs::language_of(fs::path(file).extension().string());
+  INVARIANT(language != nullptr, "the file is a program");
+  if (language->extension == ".java") return java_command(file);
+  return confined(
+      file, fmt::format("{} {}", language->interpreter, shell_word(inner_path("program/" + file).string())),
+      "");
 }
 
 std::variant<Json, Mark> Sandbox::run(const std::function<Json()>& work) const {
@@ -146,7 +184,7 @@ std::variant<Json, Mark> Sandbox::run(const std::function<Json()>& work) const {
 
 void check_interpreter(const std::string& extension, const ProgramRules& rules) {
   constexpr int kStartSeconds = 120;
-  const programs::ProgramLanguage* const language = language_of(extension);
+  const programs::ProgramLanguage* const language = programs::language_of(extension);
   if (language == nullptr || rules.mode == ProgramRules::Mode::skip) return;
   const std::string file = "my_protocol" + extension;
   const Sandbox sandbox({{file, programs::shipped_program("templates/" + file, Language::english)}}, rules,

@@ -1,6 +1,7 @@
 #pragma once
 // Runs a student's files without access to anything else, and within limits.
 
+#include <filesystem>
 #include <functional>
 #include <string>
 #include <variant>
@@ -17,9 +18,6 @@ struct SourceFile {
   std::string text;
 };
 
-/// The language with this extension, such as ".py". Null if there is none.
-const programs::ProgramLanguage* language_of(const std::string& extension);
-
 /// An error of a task as one short line.
 UserText short_failure(const Json& error);
 
@@ -33,13 +31,19 @@ class Sandbox {
   Sandbox(const Sandbox&) = delete;
   Sandbox& operator=(const Sandbox&) = delete;
 
-  /// The shell command that starts one of the files. Requires that language_of() knows its extension.
+  /// The shell command that starts one of the files. Requires that programs::language_of() knows its
+  /// extension.
   std::string command(const std::string& file) const;
   /// Does the work in a child process. If it throws, dies or takes too long, the result is the mark for that.
   std::variant<Json, Mark> run(const std::function<Json()>& work) const;
 
  private:
   std::string isolation() const;
+  /// The command that runs `words` for the file, within the limits. `mounts` are further flags of bubblewrap.
+  std::string confined(const std::string& file, const std::string& words, const std::string& mounts) const;
+  std::string java_command(const std::string& file) const;
+  /// A path below the temporary folder, as the program sees it.
+  std::filesystem::path inner_path(const std::string& path) const;
   std::string without_root() const;
 
   const ProgramRules& rules_;

@@ -8,6 +8,7 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/hand_ins.hpp"
+#include "sim/programs/load.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::grading {
@@ -42,7 +43,7 @@ constexpr Text kNamesakesSheet{
 Text defect_of(const course::HandIn& file) {
   const fs::path extension = fs::path(file.path).extension();
   if (file.is_blank) return kEmptyFile;
-  if (extension == ".py" || extension == ".exs") return kLooseProgram;
+  if (programs::language_of(extension.string()) != nullptr) return kLooseProgram;
   return extension == ".json" ? kSheetReturned : kNoTable;
 }
 

@@ -837,8 +837,9 @@ Opciones
                           latidos con un fallo (netsplit, crash, one-way). Por
                           defecto, netsplit. Para un curso, el curso que se
                           copia, como distributed-systems
-  --language NOMBRE       python o elixir: escribe un programa que no hay que
-                          compilar. Por defecto, C++; en un ejercicio, python
+  --language NOMBRE       python, elixir o java: escribe un programa que no hay
+                          que compilar. Por defecto, C++; en un ejercicio,
+                          python
   --dir CARPETA           las fuentes de netsplit o un proyecto propio. Por
                           defecto, la carpeta actual
   --lang en|es            idioma de la salida. Por defecto, el de LANG
@@ -1309,7 +1310,8 @@ NOMBRE es una práctica incluida o una carpeta con un lab.json. Sin --program,
 imprime el enunciado. La guía está en docs/es/practicas.md.
 
 Opciones
-  --program CMD           su programa: 'python3 mine.py'
+  --program CMD           su programa: 'python3 mine.py'. Repita la opción para
+                          poner debajo su Raft
   --stage N               ejecuta solo esta fase
   --seed N                sortea otras ejecuciones. Por defecto, 1
   --with-check            inicia la comprobación de una práctica no incluida
@@ -1335,8 +1337,8 @@ Ejemplos
   ./netsplit lab            las prácticas incluidas
   ./netsplit lab broadcast  el enunciado de una
 
-Código de salida: 0 todas las fases superadas, 1 falló una fase, 2 entrada
-errónea
+Código de salida: 0 todas las fases superadas, 1 una fase falló o le falta un
+programa, 2 entrada errónea
 === assign
 Crea una tarea, con números distintos para cada estudiante.
 Uso: ./netsplit assign [CURSO] [opciones]

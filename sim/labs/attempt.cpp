@@ -10,6 +10,7 @@
 #include "sim/hunt/storm.hpp"
 #include "sim/programs/load.hpp"
 #include "sim/run/library.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit::labs {
 namespace {
@@ -21,6 +22,11 @@ constexpr Text kPhaseLines[] = {
     {"✘ {0} {1}: run {2} of {3} fails", "✘ {0} {1}: falla la ejecución {2} de {3}"},
     {"  Reducing that run: {2} {2:try|tries}", "  Reduciendo esa ejecución: {2} {2:intento|intentos}"}};
 constexpr Text kScore{"Passed {0} of {1} {1:stage|stages}.", "Fases superadas: {0} de {1}."};
+constexpr Text kBelowMissing{
+    "Stage {} needs your program {} too. The task says how to add it.",
+    "La fase {} necesita además su programa {}. El enunciado explica cómo añadirlo."};
+constexpr Text kBelowMisfit{"Stage {} cannot run on your program {}: {}",
+                            "La fase {} no puede ejecutarse sobre su programa {}: {}"};
 constexpr Text kRunsMissing{
     "the stage {} could not make all its runs. Check its random steps, and the free memory",
     "la fase {} no pudo hacer todas sus ejecuciones. Revise sus pasos aleatorios y la memoria libre"};
@@ -138,25 +144,61 @@ class PartRun {
   std::optional<hunt::Storm> storm_;
 };
 
+/// The commands that a run of the part starts.
+std::vector<std::string> commands_of(const Stage& part, const AttemptOptions& options) {
+  std::vector<std::string> commands{options.program};
+  if (!part.below.empty()) commands.push_back(options.below);
+  if (!part.check.empty()) commands.push_back(programs::command_for(part.check));
+  return commands;
+}
+
 /// Starts the programs again, because only the first play of a run prints.
 Feedback shown_run(const Stage& part, hunt::Candidate run, const AttemptOptions& options) {
   ProgramOutput output;
-  const Registry registry = registry_with(
-      programs::start_programs(commands_of(options.program, part.check), output.load_options()));
+  const Registry registry =
+      registry_with(programs::start_programs(commands_of(part, options), output.load_options()));
   Feedback feedback = feedback_on(trials_of(part, registry).blueprint(run), output, options.language);
   feedback.scenario = to_pretty_json(run.tree.add("seed", run.seed)) + "\n";
-  feedback.check = part.check;
+  feedback.commands = commands_of(part, options);
+  for (const LoadedProgram& program : registry.programs())
+    if (program.name == feedback.last_protocol) feedback.last_command = program.command;
   return feedback;
 }
 
-/// The running programs, by the file of their check.
-using Registries = std::map<std::string, Registry>;
+/// The running programs, by their commands.
+using Registries = std::map<std::vector<std::string>, Registry>;
+
+/// Starts the programs of a stage. Throws BadInput if they do not fit it.
+void prepare_stage(const Lab& lab, const Stage& stage, const AttemptOptions& options,
+                   Registries& registries) {
+  for (const Stage* const part : stage.parts()) {
+    const std::vector<std::string> commands = commands_of(*part, options);
+    if (!registries.contains(commands))
+      registries.emplace(commands, registry_with(programs::start_programs(commands, {})));
+    quarry_of(lab, *part, registries.at(commands));
+  }
+}
+
+/// Prepares a stage that needs the second program. Returns why it cannot run, or an empty text. A student
+/// whose second program is unfinished keeps the points of the earlier stages.
+UserText prepare_below(const Lab& lab, std::size_t position, const AttemptOptions& options,
+                       Registries& registries) try {
+  if (options.below.empty()) return say(kBelowMissing, position + 1, lab.stages[position].below);
+  prepare_stage(lab, lab.stages[position], options, registries);
+  return {};
+} catch (const BadInput& error) {
+  const std::vector<Problem> problems = error.problems().sorted();
+  // An error without a pointer only sums up the others.
+  const auto exact = std::ranges::find_if(problems, [](const Problem& one) { return !one.pointer.empty(); });
+  return say(kBelowMisfit, position + 1, lab.stages[position].below,
+             (exact == problems.end() ? problems.front() : *exact).message);
+}
 
 /// Sets the status and the runs of `result`. Returns nothing if the stage passes.
 std::optional<Feedback> run_stage(const Lab& lab, StageResult& result, const Registries& registries,
                                   const AttemptOptions& options) {
   for (const Stage* const part : lab.stages[result.stage].parts()) {
-    PartRun runs(lab, *part, result, registries.at(part->check), options);
+    PartRun runs(lab, *part, result, registries.at(commands_of(*part, options)), options);
     const auto failure = runs.first_failure();
     result.runs += failure.value_or(part->runs);
     if (!failure) continue;
@@ -177,32 +219,26 @@ UserText line_of(const Progress& progress, const Lab& lab) {
              progress.runs, stage.all_runs());
 }
 
-std::vector<std::string> commands_of(const std::string& program, const std::string& check) {
-  if (check.empty()) return {program};
-  return {program, programs::command_for(check)};
-}
-
 Attempt attempt(const Lab& lab, const AttemptOptions& options) {
   Attempt result;
   for (std::size_t position = 0; position < lab.stages.size(); ++position)
     if (options.only_stage.value_or(position) == position) result.stages.push_back({position});
   Registries registries;
-  // A mistake in any stage is reported before the first run.
+  // A mistake in these stages is reported before the first run.
   for (const StageResult& one : result.stages)
-    for (const Stage* const part : lab.stages[one.stage].parts()) {
-      if (!registries.contains(part->check))
-        registries.emplace(part->check, registry_with(programs::start_programs(
-                                            commands_of(options.program, part->check), {})));
-      quarry_of(lab, *part, registries.at(part->check));
-    }
+    if (lab.stages[one.stage].below.empty()) prepare_stage(lab, lab.stages[one.stage], options, registries);
   for (StageResult& one : result.stages) {
-    if (!result.feedback) result.feedback = run_stage(lab, one, registries, options);
-    result.most_points += lab.stages[one.stage].points;
-    if (!result.feedback) result.points += lab.stages[one.stage].points;
+    const Stage& stage = lab.stages[one.stage];
+    if (result.has_passed() && !stage.below.empty())
+      result.obstacle = prepare_below(lab, one.stage, options, registries);
+    if (result.has_passed()) result.feedback = run_stage(lab, one, registries, options);
+    result.most_points += stage.points;
+    if (result.has_passed()) result.points += stage.points;
   }
   result.score =
       say(kScore, std::ranges::count(result.stages, StageResult::Status::passed, &StageResult::status),
           result.stages.size());
+  if (!result.obstacle.empty()) result.score = joined(result.score, " ", result.obstacle);
   return result;
 }
 

@@ -31,6 +31,8 @@ struct AttemptOptions {
   std::optional<std::size_t> only_stage{};
   bool reduces = true;
   std::function<void(const Progress&)> tell = [](const Progress&) {};
+  /// The command of the student's second program, for stages with Stage::below. May be empty.
+  std::string below{};
 };
 
 struct StageResult {
@@ -52,13 +54,15 @@ struct Attempt {
   /// The stages that were to run. At most one has failed, exactly if there is feedback. The later ones did
   /// not run.
   std::vector<StageResult> stages{};
+  /// Why the attempt has ended at a stage that needs the second program. Empty if there is feedback.
+  UserText obstacle{};
+
+  bool has_passed() const { return !feedback && obstacle.empty(); }
 };
 
-/// The commands that a run starts: the program, and the check unless its file is empty.
-std::vector<std::string> commands_of(const std::string& program, const std::string& check);
-
 /// Runs the checks with the user's rights, so the user must have agreed to that. Throws BadInput if a program
-/// cannot start, or does not fit the scenario. Requires a process without other threads.
+/// other than the second cannot start, or does not fit the scenario. Requires a process without other
+/// threads.
 Attempt attempt(const Lab& lab, const AttemptOptions& options);
 
 }  // namespace netsplit::labs

@@ -1,11 +1,13 @@
 #include "sim/labs/event_list.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/programs/client_services.hpp"
+#include "sim/programs/stacking.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/story/inspect.hpp"
@@ -22,6 +24,10 @@ constexpr Text kListStart{"{}: starts", "{}: arranca"}, kListCrash{"{}: crashes"
     kListLate{"sent at {}", "enviado a los {}"}, kListCopy{"a duplicate", "un duplicado"},
     kListSends{"sends {} → ", "envía {} → "},
     kListBroken{"{}: the channel to {} breaks", "{}: se rompe el canal con {}"};
+constexpr Text kListProposes{"proposes {}", "propone {}"}, kListApplies{"applies {}", "aplica {}"},
+    kListTakes{"takes the snapshot {}", "toma la instantánea {}"},
+    kListLoads{"loads the snapshot {}", "carga la instantánea {}"},
+    kListShippedLog{"{}: netsplit's {}", "{}: el {} de netsplit"};
 /// By Outcome.
 constexpr Text kListOutcomes[] = {{"operation {} begins", "empieza la operación {}"},
                                   {"operation {} succeeds", "la operación {} termina bien"},
@@ -33,8 +39,11 @@ constexpr Text kListOutcomes[] = {{"operation {} begins", "empieza la operación
 constexpr Duration kLate = std::chrono::milliseconds{50};
 constexpr std::size_t kLongestListed = 400;
 
-/// The modules wrap sets, tuples and records, as in {"$set": […]}.
+/// The modules wrap sets, tuples and records, as in {"$set": […]}. A log holds each command as a text with
+/// JSON.
 Json untagged(Json value) {
+  if (value.is_string() && (value.text().starts_with("{\"") || value.text().starts_with('[')))
+    if (Json inner = json_or_text(value.text()); !inner.is_string()) return untagged(std::move(inner));
   if (value.is_object() && value.members().size() == 1 && value.members()[0].key.starts_with('$'))
     return untagged(value.members()[0].value);
   if (value.is_object())
@@ -54,6 +63,17 @@ const MessageInfo* request_to_program(const Record& record, const Blueprint& blu
         served != service.serves.end())
       return &served->messages[static_cast<std::size_t>(message - port->messages.data())];
   return nullptr;
+}
+
+/// Whether a request for consensus comes from a program, or such an indication goes to one.
+bool concerns_state_machine(const Record& record, const Simulation& run) {
+  const auto is_state_machine = [&](LayerId layer) {
+    const ProtocolInfo& protocol = *run.blueprint().protocols[layer.index()];
+    return protocol.tag == nullptr && has_name(protocol.uses, consensus::Service::name);
+  };
+  if (record.kind == RecordKind::request) return is_state_machine(record.layer);
+  return std::ranges::any_of(run.stacks().wiring(record.layer).hearers[record.index], is_state_machine,
+                             &Route::layer);
 }
 
 }  // namespace
@@ -85,7 +105,10 @@ std::string EventList::with_body(const Record& record) const {
 }
 
 void EventList::begin(const Record& record, const UserText& what, bool is_notable) {
-  if (record.node != kNobody && record.kind != RecordKind::dropped) active_[record.node] = events_.size();
+  if (record.node != kNobody && record.kind != RecordKind::dropped) {
+    active_[record.node] = events_.size();
+    hidden_.erase(record.node);
+  }
   events_.push_back({record.time,
                      record.event != kNoEvent ? record.event : record.cause,
                      kNoEvent,
@@ -100,6 +123,11 @@ void EventList::add_effect(NodeId node, const std::string& line, bool is_notable
 }
 
 ListedEvent& EventList::event_at(NodeId node) {
+  if (const auto hidden = hidden_.extract(node))
+    begin(hidden.mapped(),
+          say(kListShippedLog, names_.node(node),
+              run_.blueprint().protocols[hidden.mapped().layer.index()]->name),
+          false);
   if (!active_.contains(node))
     begin({.kind = RecordKind::start, .time = run_.now(), .node = node}, both(names_.node(node) + ":"),
           false);
@@ -136,7 +164,41 @@ void EventList::add_sending(const Record& record) {
   else add_effect(record.node, lead + names_.node(record.other), false);
 }
 
+void EventList::add_stack_call(const Record& record) {
+  using namespace consensus;
+  const programs::Payloads* const payloads = programs::payloads_of(run_.stacks());
+  if (payloads == nullptr || !concerns_state_machine(record, run_)) return;
+  const auto add = [&](const Text& sentence, const auto& payload) {
+    add_effect(record.node, format(language_, sentence, text_of(Value::text(payloads->text_of(payload)))),
+               record.kind == RecordKind::request);
+  };
+  const std::string name = names_.subject(record);
+  if (name == Propose::name) add(kListProposes, static_cast<const Propose*>(record.body)->command);
+  else if (name == Apply::name) add(kListApplies, static_cast<const Apply*>(record.body)->command);
+  else if (name == SaveImage::name) add(kListTakes, static_cast<const SaveImage*>(record.body)->image);
+  else if (name == LoadImage::name) add(kListLoads, static_cast<const LoadImage*>(record.body)->image);
+}
+
+/// The messages, timers and marks of netsplit's own log would hide those of the student.
+bool EventList::is_inside_shipped_log(const Record& record) const {
+  const Blueprint& blueprint = run_.blueprint();
+  const auto is_shipped_log = [](const auto& protocol) {
+    return protocol->tag != nullptr && has_name(protocol->provides, consensus::Service::name);
+  };
+  if (const PortInfo* const port = message_of(record, blueprint).port)
+    return std::ranges::any_of(blueprint.protocols, [&](const auto& protocol) {
+      return is_shipped_log(protocol) && has_name(protocol->serves, port->name);
+    });
+  return (record.kind == RecordKind::timer || record.kind == RecordKind::mark) && record.layer != kNoLayer &&
+         is_shipped_log(blueprint.protocols[record.layer.index()]);
+}
+
 void EventList::on(const Record& record) {
+  if (is_inside_shipped_log(record)) {
+    if (record.kind == RecordKind::delivered || record.kind == RecordKind::timer)
+      hidden_.insert_or_assign(record.node, record);
+    return;
+  }
   const Blueprint& blueprint = run_.blueprint();
   const std::string node = record.node == kNobody ? "" : names_.node(record.node);
   switch (record.kind) {
@@ -155,6 +217,8 @@ void EventList::on(const Record& record) {
       if (const auto held = sendings_.extract(EventId{static_cast<std::uint64_t>(record.a)}))
         sendings_.insert_or_assign(record.event, held.mapped());
       return;
+    case RecordKind::indication:
+    case RecordKind::request: return add_stack_call(record);
     case RecordKind::mark: return add_effect(record.node, names_.sentence(record, language_), true);
     case RecordKind::operation:
       return add_effect(record.node,
@@ -189,10 +253,14 @@ void EventList::add_changes(NodeId node) {
 }
 
 void EventList::end_step(const std::vector<UserText>& prints) {
-  for (const auto& [node, event] : active_) add_changes(node);
+  std::set<NodeId> nodes;
+  for (const auto& [node, event] : active_) nodes.insert(node);
+  for (const auto& [node, record] : hidden_) nodes.insert(node);
+  for (const NodeId node : nodes) add_changes(node);
   for (const UserText& text : prints)
     if (!active_.empty()) add_effect(active_.rbegin()->first, text.in(language_), true);
   active_.clear();
+  hidden_.clear();
 }
 
 std::string time_of_event(SimTime time, Language language) {

@@ -43,6 +43,9 @@ class EventList final : private Observer {
   void begin(const Record& record, const UserText& what, bool is_notable);
   void add_arrival(const Record& record);
   void add_sending(const Record& record);
+  /// Lists what a state machine and its log say to each other.
+  void add_stack_call(const Record& record);
+  bool is_inside_shipped_log(const Record& record) const;
   ListedEvent& event_at(NodeId node);
   void add_effect(NodeId node, const std::string& line, bool is_notable);
   void add_changes(NodeId node);
@@ -57,6 +60,8 @@ class EventList final : private Observer {
   std::map<EventId, Sending> sendings_;
   /// The nodes of the current step, each with its last event.
   std::map<NodeId, std::size_t> active_;
+  /// The last message or timer of a shipped log in the current step. It is listed if it has an effect above.
+  std::map<NodeId, Record> hidden_;
   std::map<std::pair<NodeId, const ObservationInfo*>, Value> fields_;
 };
 

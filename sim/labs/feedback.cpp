@@ -143,26 +143,26 @@ std::string diagram_of(const Simulation& run, const std::vector<ListedEvent>& ev
 }
 
 /// `times` has the times of the first of the events, in ascending order.
-void add_replay(const std::vector<ProgramOutput::Event>& events, const std::vector<SimTime>& times,
+void add_replay(const std::vector<programs::WatchedEvent>& events, const std::vector<SimTime>& times,
                 Language language, Feedback& feedback) {
   if (times.empty()) return;
   feedback.last_node = events[times.size() - 1].node;
+  feedback.last_protocol = events[times.size() - 1].protocol;
   feedback.replay = to_json_text(Json{{"replay", 1}, {"node", feedback.last_node}}) + "\n";
   for (std::size_t e = 0; e < times.size(); ++e)
-    feedback.replay +=
-        fmt::format("{{\"node\":{},\"time\":\"{}\",\"event\":{}}}\n", json_quoted(events[e].node),
-                    time_of_event(times[e], language), events[e].line);
+    feedback.replay += fmt::format("{{\"node\":{},\"protocol\":{},\"time\":\"{}\",\"event\":{}}}\n",
+                                   json_quoted(events[e].node), json_quoted(events[e].protocol),
+                                   time_of_event(times[e], language), events[e].line);
 }
 
 }  // namespace
 
 programs::LoadOptions ProgramOutput::load_options() {
-  return {
-      .tell =
-          [this](programs::Remark remark, const UserText& text) {
-            (remark == programs::Remark::warning ? warnings : prints).push_back(text);
-          },
-      .watch = [this](const std::string& node, const std::string& line) { events.push_back({node, line}); }};
+  return {.tell =
+              [this](programs::Remark remark, const UserText& text) {
+                (remark == programs::Remark::warning ? warnings : prints).push_back(text);
+              },
+          .watch = [this](programs::WatchedEvent event) { events.push_back(std::move(event)); }};
 }
 
 Feedback feedback_on(const std::shared_ptr<const Blueprint>& blueprint, ProgramOutput& output,

@@ -18,31 +18,29 @@ struct Feedback {
   std::string events{}, all_events{};
   /// SVG. Empty after an error of the program.
   std::string diagram{};
-  /// The reduced scenario, and the file of the check that it needs. The second may be empty.
-  std::string scenario{}, check{};
+  /// The reduced scenario, and the commands of the programs and the check that it needs.
+  std::string scenario{};
+  std::vector<std::string> commands{};
   /// The check has crashed, so the program may be right.
   bool has_check_crashed = false;
   /// The events that the student's program got, for a debugger. docs/reference/line-protocol.md has the
   /// format.
   std::string replay{};
-  /// The node whose event came last. Empty if there is no replay.
-  std::string last_node{};
+  /// The node whose event came last, the protocol that got it, and its command. Empty if there is no replay.
+  std::string last_node{}, last_protocol{}, last_command{};
 };
 
 /// Collects what programs print and get during a run.
 struct ProgramOutput {
-  struct Event {
-    std::string node, line;
-  };
   std::vector<UserText> prints, warnings;
-  std::vector<Event> events;
+  std::vector<programs::WatchedEvent> events;
 
   /// The result refers to this object.
   programs::LoadOptions load_options();
 };
 
-/// Plays the run up to its first failure, and leaves `scenario` and `check` empty. The programs must have
-/// been started with the options of `output`.
+/// Plays the run up to its first failure, and leaves the scenario and the commands empty. The programs must
+/// have been started with the options of `output`.
 Feedback feedback_on(const std::shared_ptr<const Blueprint>& blueprint, ProgramOutput& output,
                      Language language);
 

@@ -107,20 +107,22 @@ class PartReader {
       : reader_(reader), problems_(problems), lab_(lab) {}
 
   Stage read_stage(const Spot& spot, const course::Run& of_lab, const std::string& check) {
-    const auto keys =
-        with_part_keys({{"name", KeyKind::any, kNameHelp, true}, {"title"}, {"points"}, {"cases"}});
+    const auto keys = with_part_keys(
+        {{"name", KeyKind::any, kNameHelp, true}, {"title"}, {"points"}, {"below"}, {"cases"}});
     const ObjectReader object(reader_, spot, keys);
     Stage stage{name_in(reader_, object), reader_.text_at(object, "title")};
     if (stage.title.empty()) stage.title = {stage.name, stage.name};
     if (const auto points = object.find("points"))
       stage.points = reader_.read_whole(*points, 0, kMostStagePoints).value_or(1);
     stage.check = check_in(reader_, object, check);
+    stage.below = reader_.word_at(object, "below");
     const course::Run run = read_part(object, object, of_lab, stage);
     reader_.each(object, "cases", [&](const Spot& one) {
       const auto case_keys = with_part_keys({});
       const ObjectReader part(reader_, one, case_keys);
       // The name gives each case its own seeds.
       stage.cases.push_back({fmt::format("{}-case-{}", stage.name, stage.cases.size() + 1), stage.title, 0});
+      stage.cases.back().below = stage.below;
       stage.cases.back().check = check_in(reader_, part, stage.check);
       read_part(part, part.find("expect") ? part : object, run, stage.cases.back());
     });
@@ -176,16 +178,32 @@ std::vector<std::string> Lab::checks() const {
   return all;
 }
 
+std::int64_t Lab::points() const {
+  std::int64_t sum = 0;
+  for (const Stage& stage : stages) sum += stage.points;
+  return sum;
+}
+
+bool Lab::has_below(std::string_view protocol) const {
+  return !protocol.empty() && std::ranges::count(stages, protocol, &Stage::below) > 0;
+}
+
 std::string shipped_lab(std::string_view name) {
   return std::ranges::count(kShippedLabs, name) == 0
              ? ""
              : fmt::format("{}/labs/{}/lab.json", programs::programs_folder(), name);
 }
 
-std::string skeleton_name(std::string_view lab) {
-  std::string name = "my_" + std::string(lab);
-  std::ranges::replace(name, '-', '_');
-  return name;
+std::string skeleton_file(std::string_view lab, std::string_view extension) {
+  const bool is_class_name = extension == ".java";
+  std::string name = is_class_name ? "My" : "my_";
+  bool begins_word = true;
+  for (const char c : lab) {
+    if (!is_class_name) name += c == '-' ? '_' : c;
+    else if (c != '-') name += begins_word && c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+    begins_word = c == '-';
+  }
+  return name + std::string(extension);
 }
 
 Lab read_lab(const std::string& file) {

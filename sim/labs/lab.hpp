@@ -30,6 +30,8 @@ struct Stage {
   std::string check{};
   /// A run with more events fails.
   std::uint64_t most_events = 0;
+  /// The name of a second program of the student, which the scenario puts below the first. May be empty.
+  std::string below{};
   /// Further scenarios, which run first. Each has the stage's title, and has no cases of its own.
   std::vector<Stage> cases{};
 
@@ -51,18 +53,23 @@ struct Lab {
 
   /// The files of all checks, each once.
   std::vector<std::string> checks() const;
+  /// The points of all stages.
+  std::int64_t points() const;
+  /// Whether a stage puts a program of this name below the student's first one.
+  bool has_below(std::string_view protocol) const;
 };
 
 /// Limits a task and a check. Unit: bytes.
 inline constexpr std::size_t kLargestLabFile = 1'000'000;
 
 /// From the easiest to the hardest.
-inline constexpr std::string_view kShippedLabs[] = {"broadcast", "cart", "tsae", "primary-backup", "raft"};
+inline constexpr std::string_view kShippedLabs[] = {"broadcast", "cart",  "tsae",      "primary-backup",
+                                                    "raft",      "store", "snapshots", "shards"};
 
 /// The file of a shipped lab. Empty if there is none of that name.
 std::string shipped_lab(std::string_view name);
-/// The name of a shipped lab's skeleton, without its extension. It lies beside the lab's file.
-std::string skeleton_name(std::string_view lab);
+/// The file name of a lab's skeleton, such as my_raft.py or MyRaft.java. It lies beside the lab's file.
+std::string skeleton_file(std::string_view lab, std::string_view extension);
 
 /// Starts no program. Throws BadInput.
 Lab read_lab(const std::string& file);

@@ -33,8 +33,10 @@ Json stage_json(const Lab& lab, const StageResult& result, const std::string& fe
 UserText stage_feedback(const StageResult& result, const Attempt& attempt, const Lab& lab) {
   using Status = StageResult::Status;
   if (result.status == Status::passed) return say(kStagePassed, result.runs);
+  if (!attempt.obstacle.empty()) return attempt.obstacle;
   const auto failed = std::ranges::find(attempt.stages, Status::failed, &StageResult::status);
-  INVARIANT(failed != attempt.stages.end() && attempt.feedback, "only a failure ends an attempt");
+  INVARIANT(failed != attempt.stages.end() && attempt.feedback,
+            "only a failure or an obstacle ends an attempt");
   if (result.status == Status::not_run) return say(kStageNotRun, failed->stage + 1);
   UserText reason = say(kStageFailed, result.runs, lab.stages[result.stage].all_runs());
   for (const UserText& sentence : attempt.feedback->verdict) reason = joined(reason, " ", sentence);
@@ -58,8 +60,7 @@ Json result_json(const Lab& lab, const Attempt& attempt, Language language) {
 
 Json result_without_runs(const Lab& lab, std::optional<std::int64_t> points, const UserText& reason,
                          Language language) {
-  Attempt none{.score = reason};
-  for (const Stage& stage : lab.stages) none.most_points += stage.points;
+  const Attempt none{.most_points = lab.points(), .score = reason};
   Json result = result_json(lab, none, language).add("points", points ? Json(*points) : Json());
   for (std::size_t stage = 0; stage < lab.stages.size(); ++stage)
     result["stages"].push(stage_json(lab, {stage}, reason.in(language), language));

@@ -39,6 +39,7 @@ std::vector<std::pair<std::string, std::string>> standalone_files(const Lab& lab
   for (const Stage& stage : lab.stages) {
     Json keys = standalone_part(stage, checks, files);
     keys.add("name", stage.name).add("title", in_two_languages(stage.title)).add("points", stage.points);
+    if (!stage.below.empty()) keys.add("below", stage.below);
     for (const Stage& one : stage.cases) keys["cases"].push(standalone_part(one, checks, files));
     whole["stages"].push(std::move(keys));
   }

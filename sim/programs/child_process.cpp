@@ -16,6 +16,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/platform.hpp"
 #include "sim/base/say.hpp"
+#include "sim/programs/load.hpp"
 
 namespace netsplit::programs {
 namespace {
@@ -50,7 +51,8 @@ int spawn_shell(pid_t& child, const std::array<int, 4>& ends, const std::string&
   posix_spawnattr_setsigdefault(&attributes, &signals);
   posix_spawnattr_setflags(&attributes,
                            POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
-  std::array<std::string, 6> words{"sh", "-c", kLauncher, "sh", command, modules};
+  std::array<std::string, 6> words{"sh", "-c",    fmt::format("{}\n{}", kJavaFunction, kLauncher),
+                                   "sh", command, modules};
   std::array<char*, 7> pointers{};
   for (std::size_t w = 0; w < words.size(); ++w) pointers[w] = words[w].data();
   const int error =

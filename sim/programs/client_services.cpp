@@ -6,6 +6,7 @@
 
 #include "sim/node/describe.hpp"
 #include "sim/protocols/bank/messages.hpp"
+#include "sim/protocols/services/configurations.hpp"
 #include "sim/protocols/services/register.hpp"
 #include "sim/protocols/services/serving.hpp"
 
@@ -42,6 +43,7 @@ void for_each_key(M& m, const Key& key) {
   if constexpr (requires { m.balances; }) key("balances", m.balances);
   if constexpr (requires { m.result; }) key("result", m.result);
   if constexpr (requires { m.well; }) key("well", m.well);
+  if constexpr (requires { m.owners; }) key("owners", m.owners);
   if constexpr (requires { m.requests; }) key("requests", m.requests);
 }
 
@@ -141,7 +143,9 @@ const std::vector<ClientService>& client_services() {
       client_service("register", List<RegisterPort>{}, List<RegisterReplies, RegisterErrors>{}),
       client_service("bank", List<banking::Port, banking::BooksPort>{},
                      List<banking::Replies, banking::BooksReplies>{}),
-      client_service("serving", List<serving::Port>{}, List<serving::Replies>{})};
+      client_service("serving", List<serving::Port>{}, List<serving::Replies>{}),
+      client_service("sharded-register", List<RegisterPort, configurations::Replies>{},
+                     List<RegisterReplies, RegisterErrors, configurations::Port>{})};
   return all;
 }
 

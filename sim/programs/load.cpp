@@ -145,6 +145,11 @@ std::string shipped_program(const std::string& name, Language of_comments) {
   return text;
 }
 
+const ProgramLanguage* language_of(std::string_view extension) {
+  const auto* const found = std::ranges::find(kProgramLanguages, extension, &ProgramLanguage::extension);
+  return found == std::end(kProgramLanguages) ? nullptr : found;
+}
+
 std::string command_for(const std::string& path) {
   for (const ProgramLanguage& language : kProgramLanguages)
     if (path.ends_with(language.extension)) return std::string(language.interpreter) + " " + shell_file(path);

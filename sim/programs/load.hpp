@@ -20,14 +20,19 @@ namespace netsplit::programs {
 
 enum class Remark : std::uint8_t { printed, warning };
 
+/// An event in the line protocol, without its id.
+struct WatchedEvent {
+  std::string protocol, node, line;
+};
+
 struct LoadOptions {
   /// Called on the thread that simulates, also in a worker process. It must not call a program.
   std::function<void(Remark, const UserText&)> tell{};
   /// The longest time that a program may compute or sleep before it answers. The declaration may take three
   /// times as long.
   Duration patience = std::chrono::seconds{10};
-  /// Gets a node's name and its next event in the line protocol, before the protocol's program gets it.
-  std::function<void(const std::string&, const std::string&)> watch{};
+  /// Called before a protocol's program gets the event.
+  std::function<void(WatchedEvent)> watch{};
 };
 
 /// Pass the result to registry_with(). Throws BadInput.
@@ -58,8 +63,14 @@ std::string shipped_program(const std::string& name, Language of_comments);
 struct ProgramLanguage {
   std::string_view name, extension, interpreter;
 };
-inline constexpr ProgramLanguage kProgramLanguages[] = {{"python", ".py", "python3"},
-                                                        {"elixir", ".exs", "elixir"}};
+inline constexpr ProgramLanguage kProgramLanguages[] = {
+    {"python", ".py", "python3"}, {"elixir", ".exs", "elixir"}, {"java", ".java", "java"}};
+/// The language with this extension, such as ".py". Null if there is none.
+const ProgramLanguage* language_of(std::string_view extension);
+
+/// Shell code that precedes a program's command. With it, `java FILE.java` finds the module.
+inline constexpr std::string_view kJavaFunction =
+    R"(java() { case $1 in *.java) sh "$NETSPLIT_MODULES/netsplit_java.sh" start "$@" ;; *) command java "$@" ;; esac; })";
 
 /// Returns the command that runs a file: "python3 mine.py". A file of another language must be executable.
 std::string command_for(const std::string& path);

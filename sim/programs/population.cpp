@@ -13,6 +13,7 @@
 #include "sim/programs/check.hpp"
 #include "sim/programs/protocol.hpp"
 #include "sim/programs/remote_node.hpp"
+#include "sim/programs/stacking.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::programs {
@@ -43,6 +44,10 @@ constexpr Text kNoReply{"{} is a client, and {} is no reply. The replies are: {}
                         "{} es un cliente y {} no es una respuesta. Las respuestas son: {}"};
 constexpr Text kUnserved{"a client sends {}, but the program has no handler for that message.",
                          "un cliente envía {}, pero el programa no tiene manejador para ese mensaje."};
+constexpr Text kShippedAbove{"only a program can use the consensus of a program, and {} is none",
+                             "solo un programa puede usar el consensus de otro programa, y {} no lo es"};
+constexpr Text kNoVoter{"the parameter voters must name this node, and only nodes with its protocol",
+                        "el parámetro voters debe incluir este nodo, y solo nodos con su protocolo"};
 constexpr Text kManyNodes{"a program can run on at most {} nodes",
                           "un programa puede ejecutarse como mucho en {} nodos"};
 
@@ -181,6 +186,8 @@ struct EffectReader {
         std::exchange(node.mirror.fields[position],
                       observed_value(field, declared.fields.read(position, effect.at(2), find)));
     if (declared.check) changed[field.name] = effect[2];
+    if (position == declared.leading && before != node.mirror.fields[position])
+      announce_leading(node.mirror.fields[position].is_true(), out);
     if (position != declared.suspects) return;
     const NodeSet& now = node.mirror.fields[position].nodes;
     if (!set_difference(now, node.mirror.others).empty()) reject(kSuspectsStranger);
@@ -239,7 +246,9 @@ class ProgramPopulation final : public Population {
     frame.effects->add({.kind = Effect::Kind::digest, .about = About{hash_name(answer)}});
     EffectReader reader{*declared_, node, *frame.effects,
                         [&](const std::string& name) { return node_called(name, frame); }, frame.self};
-    for_each_effect(answer, [&](const Line& effect) { reader.apply(effect); });
+    for_each_effect(answer, [&](const Line& effect) {
+      if (!add_stack_effect(effect, call, frame)) reader.apply(effect);
+    });
     if (!check_) return;
     const std::string cause =
         cause_keys(call, frame, event) + (reader.sent.empty() ? "" : R"(,"sent":)" + reader.sent.dump());
@@ -247,8 +256,50 @@ class ProgramPopulation final : public Population {
   }
 
   UserText objection(const std::string& rule) const { return check_ ? check_->objection(rule) : UserText{}; }
+  const Payloads& payloads() const { return payloads_; }
 
  private:
+  /// The first program of a run keeps the payloads of all.
+  static Payloads& shared_payloads(Stacks& stacks) {
+    for (LayerId layer{0};; ++layer.value)
+      if (dynamic_cast<const ProgramPopulation*>(&std::as_const(stacks).population(layer)) != nullptr)
+        return dynamic_cast<ProgramPopulation&>(stacks.population(layer)).payloads_;
+  }
+
+  /// False if the effect is not for the layer below or above.
+  bool add_stack_effect(const Line& effect, const Call& call, const Frame& frame) const {
+    return (declared_->is_state_machine &&
+            add_state_machine_effect(effect, call, frame, shared_payloads(*frame.stacks))) ||
+           (declared_->leading && add_replicated_log_effect(effect, frame, shared_payloads(*frame.stacks)));
+  }
+
+  /// A C++ protocol would call the service, and ask it to read.
+  static void refuse_shipped_users(const Frame& frame) {
+    const Stacks& stacks = *frame.stacks;
+    for (LayerId layer{0}; layer.index() < stacks.size(); ++layer.value)
+      if (std::ranges::count(stacks.wiring(layer).uses, frame.layer, &Route::layer) > 0 &&
+          dynamic_cast<const ProgramPopulation*>(&stacks.population(layer)) == nullptr)
+        reject(kShippedAbove, shown(stacks.wiring(layer).name));
+  }
+
+  /// The nodes that a node sees as `nodes`.
+  NodeSet peers_of(const Frame& frame) const {
+    const auto with_protocol = frame.stacks->peers(frame.layer, 0);
+    NodeSet all(with_protocol.begin(), with_protocol.end());
+    if (!declared_->leading) return all;
+    NodeSet voters = std::get<NodeSelection>(nodes_[frame.local].params->back()).resolve(0);
+    if (voters.empty()) return all;
+    if (!contains(voters, frame.self) || !set_difference(voters, all).empty()) reject(kNoVoter);
+    return voters;
+  }
+
+  std::string params_text(const Frame& frame) const {
+    Line params = declared_->params.to_line(*nodes_[frame.local].params,
+                                            [&](NodeId node) { return (*frame.names)[node.index()]; });
+    if (declared_->leading) params.erase(kVotersParameter);
+    return params.dump();
+  }
+
   /// One check follows all groups with this program. The first of them keeps it.
   CheckRun& shared_check(Stacks& stacks) const {
     for (LayerId layer{0};; ++layer.value)
@@ -271,7 +322,8 @@ class ProgramPopulation final : public Population {
   void tell_check(const Frame& frame, const Line& changed, const std::string& cause) const {
     CheckRun& check = shared_check(*frame.stacks);
     if (!check.has_started())
-      check.tell(fmt::format(R"({{"on":"start","nodes":{},"fields":{}}})", peer_names(frame).dump(),
+      check.tell(fmt::format(R"({{"on":"start","nodes":{},"fields":{}}})",
+                             peer_names(frame.stacks->peers(frame.layer, 0), frame).dump(),
                              object_text(declared_->fields, &declared_->fields.defaults, frame)),
                  *frame.effects);
     check.tell(fmt::format(R"({{"on":"change","now":{},"node":{},"fields":{}{}}})", ns(frame.now),
@@ -280,9 +332,9 @@ class ProgramPopulation final : public Population {
                *frame.effects);
   }
 
-  static Line peer_names(const Frame& frame) {
+  static Line peer_names(std::span<const NodeId> peers, const Frame& frame) {
     Line names = Line::array();
-    for (const NodeId peer : frame.stacks->peers(frame.layer, 0)) {
+    for (const NodeId peer : peers) {
       names.push_back((*frame.names)[peer.index()]);
       if (names.size() > kMostProgramNodes) reject(kManyNodes, kMostProgramNodes);
     }
@@ -330,14 +382,16 @@ class ProgramPopulation final : public Population {
 
   std::string start_keys(const Frame& frame) {
     ProgramNode& node = nodes_[frame.local];
-    const Line names = peer_names(frame);
-    for (const NodeId peer : frame.stacks->peers(frame.layer, 0))
+    if (declared_->leading) refuse_shipped_users(frame);
+    const NodeSet peers = peers_of(frame);
+    const Line names = peer_names(peers, frame);
+    for (const NodeId peer : peers)
       if (peer != frame.self) insert(node.mirror.others, peer);
     // Every language can hold 53 bits.
     const std::uint64_t seed = combine(stream_for(seed_, name_, frame.self).next(), frame.incarnation) >> 11U;
     return fmt::format(R"("on":"start","me":{},"nodes":{},"params":{},"seed":{},"durable":{})",
-                       json_quoted((*frame.names)[frame.self.index()]), names.dump(),
-                       object_text(declared_->params, node.params.get(), frame), seed, node.durable);
+                       json_quoted((*frame.names)[frame.self.index()]), names.dump(), params_text(frame),
+                       seed, node.durable);
   }
 
   /// Empty if programs do not get such calls.
@@ -345,8 +399,7 @@ class ProgramPopulation final : public Population {
     const auto quoted = [&](NodeId node) { return json_quoted((*frame.names)[node.index()]); };
     switch (call.kind) {
       case Call::Kind::start: return start_keys(frame);
-      case Call::Kind::configured:
-        return R"("on":"configured","params":)" + object_text(declared_->params, config(frame.local), frame);
+      case Call::Kind::configured: return R"("on":"configured","params":)" + params_text(frame);
       case Call::Kind::message: return message_keys(call, quoted(call.from));
       case Call::Kind::broken:
         return declared_->has_ordered_channels ? R"("on":"broken","peer":)" + quoted(call.from) : "";
@@ -356,7 +409,9 @@ class ProgramPopulation final : public Population {
                            : nodes_[frame.local].is_about_node[call.index]
                                ? quoted(call.about.node())
                                : fmt::to_string(call.about.value));
+      case Call::Kind::request: return replicated_log_keys(call, shared_payloads(*frame.stacks));
       case Call::Kind::indication:
+        if (declared_->is_state_machine) return state_machine_keys(call, shared_payloads(*frame.stacks));
         return call.index == 0
                    ? R"("on":"suspect","peer":)" + quoted(static_cast<const Suspect*>(call.body)->peer)
                    : R"("on":"restore","peer":)" + quoted(static_cast<const Restore*>(call.body)->peer);
@@ -372,6 +427,7 @@ class ProgramPopulation final : public Population {
   std::string name_;
   std::vector<ProgramNode> nodes_;
   std::optional<CheckRun> check_;
+  Payloads payloads_;
   /// Filled at its first use, and then shared with copies.
   std::shared_ptr<std::map<std::string, NodeId>> by_name_;
 };
@@ -383,6 +439,13 @@ UserText objection_of_check(const Stacks& stacks, const std::string& rule) {
     if (const auto* const population = dynamic_cast<const ProgramPopulation*>(&stacks.population(layer)))
       if (UserText objection = population->objection(rule); !objection.empty()) return objection;
   return {};
+}
+
+const Payloads* payloads_of(const Stacks& stacks) {
+  for (LayerId layer{0}; layer.index() < stacks.size(); ++layer.value)
+    if (const auto* const population = dynamic_cast<const ProgramPopulation*>(&stacks.population(layer)))
+      return &population->payloads();
+  return nullptr;
 }
 
 std::unique_ptr<Population> program_population(std::shared_ptr<const Declared> declared,

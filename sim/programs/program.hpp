@@ -42,7 +42,7 @@ class Program {
   bool is_used() const { return is_used_; }
   /// Calls LoadOptions::watch.
   void show_event(const std::string& node, const std::string& event) const {
-    if (options_.watch) options_.watch(node, event);
+    if (options_.watch) options_.watch({declaration_.value("name", ""), node, event});
   }
 
   // The following functions require lock_programs().

@@ -5,6 +5,7 @@
 #include "sim/base/node_names.hpp"
 #include "sim/node/withheld.hpp"
 #include "sim/programs/check.hpp"
+#include "sim/programs/stacking.hpp"
 
 namespace netsplit::programs {
 namespace {
@@ -14,6 +15,13 @@ constexpr Text kGivenCollection{"{} cannot be a list or a map, because a scenari
                                 "{} no puede ser list ni map, porque lo da el escenario. Use text"};
 constexpr Text kNoSuspects{"a failure detector needs the field suspects, of the type nodes",
                            "un detector de fallos necesita el campo suspects, de tipo nodes"};
+constexpr Text kNoLeading{"a program that provides consensus needs the field leading, of the type flag",
+                          "un programa que proporciona consensus necesita el campo leading, de tipo flag"};
+constexpr Text kOwnVoters{
+    "netsplit declares the parameter voters for a program that provides consensus. Choose another name",
+    "netsplit ya declara el parámetro voters en los programas que proporcionan consensus. Elija otro nombre"};
+constexpr Text kVotersHelp{"the nodes that share this log; default: all",
+                           "los nodos que comparten este registro; por defecto, todos"};
 constexpr Text kReservedField{"conditions already use the word {}. Give the field another name",
                               "las condiciones ya usan la palabra {}. Dé otro nombre al campo"};
 constexpr Text kDecimalField{"the field {} cannot be a decimal. Use an integer or a text",
@@ -28,8 +36,29 @@ constexpr Text kUnknownGap{"the sentence of {} has {{{}}}, but no such field is 
 bool names_detector(const Line& declaration, const char* key, const std::string& others = {}) {
   const Line& service = part_of(declaration, key);
   if (!service.empty() && service != "failure-detector")
-    reject(kNoSuchService, key, "failure-detector" + others);
+    reject(kNoSuchService, key, "failure-detector, consensus" + others);
   return !service.empty();
+}
+
+bool names_consensus(const Line& declaration, const char* key) {
+  return part_of(declaration, key) == std::string(consensus::Service::name);
+}
+
+/// `voters` comes last.
+Line parameters_of(const Line& declaration) {
+  Line params = part_of(declaration, "params");
+  if (!names_consensus(declaration, "provides")) return params;
+  if (params.contains(kVotersParameter)) reject(kOwnVoters);
+  params[kVotersParameter] = {{"type", "nodes"}, {"help", {{"en", kVotersHelp.en}, {"es", kVotersHelp.es}}}};
+  return params;
+}
+
+std::size_t leading_field(const Declared& declared) {
+  const auto field = static_cast<std::size_t>(std::ranges::find(declared.field_names, "leading") -
+                                              declared.field_names.begin());
+  if (field == declared.field_names.size() || declared.fields.fields[field].type != FieldType::flag)
+    reject(kNoLeading);
+  return field;
 }
 
 void refuse_collections(const Schema& schema) {
@@ -125,11 +154,18 @@ void add_fields(Declared& declared, ProtocolInfo& info) {
 void add_services(const Line& declaration, Declared& declared, ProtocolInfo& info) {
   const ServiceInfo detector{
       std::string(FailureDetector::name), {}, {std::string(Suspect::name), std::string(Restore::name)}};
-  if (names_detector(declaration, "uses")) {
+  declared.is_state_machine = names_consensus(declaration, "uses");
+  if (declared.is_state_machine) {
+    declare_state_machine(info);
+  } else if (names_detector(declaration, "uses")) {
     info.uses = {detector};
     info.required_uses = 1;
     info.heard = detector.indications;
     info.usual_provider = "heartbeat";
+  }
+  if (names_consensus(declaration, "provides")) {
+    declared.leading = leading_field(declared);
+    return declare_replicated_log(info);
   }
   std::string others;
   for (const ClientService& service : client_services()) {
@@ -171,7 +207,7 @@ Value observed_value(const FieldInfo& field, const FieldValue& value) {
 ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Registry& others,
                                const std::shared_ptr<Program>& check) {
   const Line& declaration = program->declaration();
-  Declared declared{program, Schema(part_of(declaration, "params")), Schema(part_of(declaration, "fields")),
+  Declared declared{program, Schema(parameters_of(declaration)), Schema(part_of(declaration, "fields")),
                     names_at(declaration, "messages"), names_at(declaration, "timers")};
   refuse_collections(declared.params);
   declared.check = check;

@@ -43,6 +43,10 @@ struct Declared {
   std::vector<DeclaredCells> cells{};
   std::vector<DeclaredTimer> shown_timers{};
   bool check_sees_messages = false;
+  /// It uses consensus.
+  bool is_state_machine = false;
+  /// The position of the field `leading`. Set exactly if the program provides consensus.
+  std::optional<std::size_t> leading{};
 };
 
 /// netsplit's copy of a node's fields. Conditions, badges and higher layers read it without asking the

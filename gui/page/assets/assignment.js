@@ -76,8 +76,8 @@ function sheetField(sheet, task, { id, title, kind, options }) {
   if (kind === "program") {
     const noteOn = (/** @type {string} */ source) => source && text("programKept", source.split("\n").length - 1);
     note.textContent = noteOn(answer);
-    const input = fileField(".py,.exs", LARGEST_PROGRAM, (source, file) => {
-      const extension = source && file.toLowerCase().match(/\.(py|exs)$/)?.[0];
+    const input = fileField(".py,.exs,.java", LARGEST_PROGRAM, (source, file) => {
+      const extension = source && file.toLowerCase().match(/\.(py|exs|java)$/)?.[0];
       if (extension) keep(source, extension);
       note.textContent = extension ? noteOn(source) : text("noProgram");
     });

@@ -15,7 +15,7 @@ const bench = {
   /** @type {Record<string, string>} by lab, for browsers that store nothing */
   drafts: {},
 };
-const draftKey = () => "netsplit lab " + bench.lab.name;
+const draftKey = (lab = bench.lab.name) => "netsplit lab " + lab;
 
 /** @param {string} source */
 function showCode(source) {
@@ -34,9 +34,9 @@ function keepCode(source) {
 }
 
 /** @returns {string | undefined} */
-function keptCode() {
+function keptCode(lab = bench.lab.name) {
   try {
-    return bench.drafts[draftKey()] ?? localStorage.getItem(draftKey());
+    return bench.drafts[draftKey(lab)] ?? localStorage.getItem(draftKey(lab));
   } catch {
     return undefined;
   }
@@ -98,8 +98,10 @@ async function startLab() {
     if ("run" in news) return offerRun(news.run);
     return news.phase ? followLab(news) : finishLab(news.trouble ? { verdict: [pick(news.trouble)] } : news);
   };
+  // A stage can run on the student's program of an earlier lab.
+  const below = bench.lab.below.length ? keptCode(bench.lab.below[0]) : "";
   bench.worker.postMessage({ pyodide: new URL("pyodide/", location.href).href, seed: Number(element("seed").value), isSpanish: site.language === 1,
-    files: { ...site.modules, ...bench.lab.files, "program.py": code.value } });
+    files: { ...site.modules, ...bench.lab.files, "program.py": code.value, ...(below ? { "below.py": below } : {}) } });
 }
 
 function showLab() {

@@ -48,7 +48,7 @@ constexpr std::pair<std::string_view, Text> kLabTexts[] = {
 
 void write_lab(const std::string& file, ReplayJson& out) {
   const labs::Lab lab = labs::read_lab(file);
-  const std::string skeleton = labs::skeleton_name(lab.name) + ".py";
+  const std::string skeleton = labs::skeleton_file(lab.name, ".py");
   out.open('{').key("name").text(lab.name).key("file").text(skeleton).key("task").open('[');
   for (const Language language : {Language::english, Language::spanish})
     out.text(fmt::format("<h1>{}</h1>{}{}", html_text(lab.title.in(language)),
@@ -61,6 +61,9 @@ void write_lab(const std::string& file, ReplayJson& out) {
                  : course::saved_text(std::filesystem::path(file).replace_filename(skeleton).string(),
                                       kLargestFile)
                        .value_or(""));
+  out.close(']').key("below").open('[');
+  for (const std::string_view other : labs::kShippedLabs)
+    if (lab.has_below("my-" + std::string(other))) out.text(other);
   out.close(']').key("files").open('{');
   for (const auto& [name, text] : labs::standalone_files(lab)) out.key(name).text(text);
   out.close('}').close('}');

@@ -15,6 +15,7 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/labs/limits.hpp"
 #include "sim/labs/result.hpp"
+#include "sim/programs/load.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/words.hpp"
 
@@ -31,14 +32,17 @@ constexpr Text kLabHasCheckHint{"if you trust its author, add --with-check",
 constexpr Text kNoLabStage{"write the name of a stage, or a number from 1 to {}",
                            "escriba el nombre de una fase o un número del 1 al {}"};
 constexpr Text kLabStages{"Stages", "Fases"}, kLabRead{"To read a task:", "Para leer un enunciado:"};
-constexpr Text kLabBegin{"To write the skeleton (or use --language elixir):",
-                         "Para generar el esqueleto (o use --language elixir):"};
+constexpr Text kLabBegin{"To write the skeleton (the other languages are elixir and java):",
+                         "Para generar el esqueleto (los otros lenguajes son elixir y java):"};
 constexpr Text kLabFiles{"The whole run is in {}. To repeat it:",
                          "La ejecución completa está en {}. Para repetirla:"};
 constexpr Text kLabDebug{"To step through the events of node {} in a debugger:",
                          "Para recorrer los eventos del nodo {} con un depurador:"};
 constexpr Text kLabNeedsProgram{"this flag needs --program", "esta opción necesita --program"};
 constexpr Text kLabNeedsDebug{"this flag needs --debug", "esta opción necesita --debug"};
+constexpr Text kOneLabProgram{"this takes only one program", "aquí solo se admite un programa"};
+constexpr Text kTwoLabPrograms{"this lab takes your program, and a second one with the name {}",
+                               "esta práctica admite su programa y un segundo programa con el nombre {}"};
 constexpr Text kAutograderAlone{
     "the autograder runs the programs that students hand in. Remove --program",
     "el corrector ejecuta los programas que entregan los estudiantes. Quite --program"};
@@ -96,17 +100,16 @@ void print_failure(const labs::Feedback& feedback, const labs::Lab& lab, const A
   for (const UserText& sentence : feedback.verdict)
     dialogue.write(sentence, &sentence == feedback.verdict.data() ? Ink::bold : Ink::plain);
   if (arguments.has("--quiet")) return;
-  const std::string stem = failure_stem(lab, arguments), program = arguments.value("--program").value();
+  const std::string stem = failure_stem(lab, arguments);
   const std::vector<std::string> files = write_failure(feedback, stem, dialogue.terminal().language);
   std::string again = "run " + shell_file(stem + ".json");
-  for (const std::string& command : labs::commands_of(program, feedback.check))
-    again += " --program " + shell_word(command);
+  for (const std::string& command : feedback.commands) again += " --program " + shell_word(command);
   print_lab_command(say(kLabFiles, fmt::to_string(fmt::join(files, ", "))), again, dialogue);
   if (feedback.replay.empty()) return;
   print_lab_command(
       say(kLabDebug, feedback.last_node),
       fmt::format("lab --debug {} --node {} --program {}", shell_file(stem + labs::kReplayEnding),
-                  feedback.last_node, shell_word(program)),
+                  feedback.last_node, shell_word(feedback.last_command)),
       dialogue);
 }
 
@@ -123,6 +126,23 @@ std::string junit_of(const labs::Attempt& attempt, const labs::Lab& lab, Languag
   return junit.xml();
 }
 
+/// Sorts the programs by their declared names, so their order does not matter.
+void add_programs(const labs::Lab& lab, const std::vector<std::string>& commands,
+                  labs::AttemptOptions& options) {
+  options.program = commands.front();
+  if (commands.size() == 1) return;
+  const LoadedPrograms started = programs::start_programs(commands, {});
+  const auto is_below = [&](const LoadedProgram& program) { return lab.has_below(program.name); };
+  if (started.size() != 2 || std::ranges::count_if(started, is_below) != 1) {
+    const auto stage =
+        std::ranges::find_if(lab.stages, [](const labs::Stage& one) { return !one.below.empty(); });
+    throw BadInput("--program", stage == lab.stages.end() ? say(kOneLabProgram)
+                                                          : say(kTwoLabPrograms, shown(stage->below)));
+  }
+  for (const LoadedProgram& program : started)
+    (is_below(program) ? options.below : options.program) = program.command;
+}
+
 labs::Attempt attempt_with_progress(const labs::Lab& lab, const Arguments& arguments,
                                     const Dialogue& dialogue) {
   ProgressBar bar(dialogue.terminal(), arguments.has("--quiet"));
@@ -134,13 +154,15 @@ labs::Attempt attempt_with_progress(const labs::Lab& lab, const Arguments& argum
     if (!arguments.has("--json"))
       dialogue.write(line_of(progress, lab), progress.phase == Phase::passed ? Ink::green : Ink::red);
   };
-  return labs::attempt(lab, {.program = arguments.value("--program").value(),
-                             .seed = whole_number("--seed", arguments.value("--seed").value_or("1")),
-                             .jobs = jobs_of(arguments),
-                             .language = dialogue.terminal().language,
-                             .only_stage = chosen_stage(arguments, lab),
-                             .reduces = !arguments.has("--quiet"),
-                             .tell = tell});
+  labs::AttemptOptions options{.program = {},
+                               .seed = whole_number("--seed", arguments.value("--seed").value_or("1")),
+                               .jobs = jobs_of(arguments),
+                               .language = dialogue.terminal().language,
+                               .only_stage = chosen_stage(arguments, lab),
+                               .reduces = !arguments.has("--quiet"),
+                               .tell = tell};
+  add_programs(lab, arguments.values("--program"), options);
+  return labs::attempt(lab, options);
 }
 
 int run_stages(const labs::Lab& lab, const Arguments& arguments, const Dialogue& dialogue) {
@@ -166,12 +188,14 @@ int run_stages(const labs::Lab& lab, const Arguments& arguments, const Dialogue&
     if (attempt.feedback) print_failure(*attempt.feedback, lab, arguments, dialogue);
     dialogue.paragraph(attempt.score, Ink::bold);
   }
-  return attempt.feedback ? exit_code::not_as_stated : exit_code::as_stated;
+  return attempt.has_passed() ? exit_code::as_stated : exit_code::not_as_stated;
 }
 
 void check_lab_flags(const Arguments& arguments) {
   for (const char* flag : {"--json", "--junit", "--debug"})
     if (arguments.has(flag) && !arguments.has("--program")) throw BadInput(flag, say(kLabNeedsProgram));
+  if (arguments.has("--debug") && arguments.values("--program").size() > 1)
+    throw BadInput("--debug", say(kOneLabProgram));
   if (arguments.has("--node") && !arguments.has("--debug")) throw BadInput("--node", say(kLabNeedsDebug));
   if (arguments.has("--gradescope") && arguments.has("--program"))
     throw BadInput("--gradescope", say(kAutograderAlone));
@@ -211,12 +235,17 @@ Command lab_command() {
   command.about = {"Test your own protocol in the stages of a lab.",
                    "Prueba su propio protocolo con las fases de una práctica."};
   command.usage = "[NAME] [flags]";
-  command.choices = "broadcast cart tsae primary-backup raft";
+  command.choices = "broadcast cart tsae primary-backup raft store snapshots shards";
   command.more = {
       "NAME is a shipped lab, or a folder with a lab.json. Without --program, this prints the task. docs/teaching/labs.md is the guide.",
       "NAME es una práctica incluida o una carpeta con un lab.json. Sin --program, imprime el enunciado. La guía está en docs/es/practicas.md."};
   command.flags = {
-      {"--program", "", "CMD", {"your program: 'python3 mine.py'", "su programa: 'python3 mine.py'"}},
+      {"--program",
+       "",
+       "CMD",
+       {"your program: 'python3 mine.py'. Repeat the flag to put your Raft below it",
+        "su programa: 'python3 mine.py'. Repita la opción para poner debajo su Raft"},
+       true},
       {"--stage", "", "N", {"run only this stage", "ejecuta solo esta fase"}},
       {"--seed", "", "N", {"draw other runs. Default: 1", "sortea otras ejecuciones. Por defecto, 1"}},
       {"--with-check",
@@ -258,8 +287,8 @@ Command lab_command() {
        "FOLDER",
        {"write an autograder for Gradescope", "escribe un corrector automático para Gradescope"}},
       kProcessesFlag};
-  command.exit = {"0 all stages passed, 1 a stage failed, 2 wrong input",
-                  "0 todas las fases superadas, 1 falló una fase, 2 entrada errónea"};
+  command.exit = {"0 all stages passed, 1 a stage failed or lacks a program, 2 wrong input",
+                  "0 todas las fases superadas, 1 una fase falló o le falta un programa, 2 entrada errónea"};
   command.examples = {{"lab", {"the shipped labs", "las prácticas incluidas"}},
                       {"lab broadcast", {"the task of one", "el enunciado de una"}}};
   command.most_words = 1;

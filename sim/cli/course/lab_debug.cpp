@@ -73,7 +73,8 @@ int debug_node(const Arguments& arguments, const Dialogue& dialogue) {
   }
   print(dialogue.terminal(), "\n");
   std::fflush(stdout);
-  script += "; PYTHONPATH=$PYTHONPATH${own:+:$own}; eval \"$1\"";
+  script +=
+      "; PYTHONPATH=$PYTHONPATH${own:+:$own}; " + std::string(programs::kJavaFunction) + "; eval \"$1\"";
   execl("/bin/sh", "sh", "-c", script.c_str(), "sh", arguments.value("--program").value().c_str(), nullptr);
   throw BadInput("--debug", say(kNoDebugShell));
 }

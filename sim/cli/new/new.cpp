@@ -46,8 +46,8 @@ constexpr Text kNewNameOther{"another name will do: my-{}", "sirve otro nombre: 
 constexpr Text kNewNext{"next: {0} {1} {2}\n", "siguiente: {0} {1} {2}\n"};
 constexpr Text kNewNextBuild{"next: {}\n", "siguiente: {}\n"};
 constexpr Text kNewWithoutLibrary{
-    "This installation lacks the C++ library. Use a clone or the Debian package netsplit-dev.\nWith --language python or --language elixir, you need no build.\n",
-    "Esta instalación no incluye la biblioteca de C++. Use un clon o el paquete Debian netsplit-dev.\nCon --language python o --language elixir no hace falta compilar.\n"};
+    "This installation lacks the C++ library. Use a clone or the Debian package netsplit-dev.\nWith --language python, elixir or java, you need no build.\n",
+    "Esta instalación no incluye la biblioteca de C++. Use un clon o el paquete Debian netsplit-dev.\nCon --language python, elixir o java no hace falta compilar.\n"};
 constexpr Text kNewAddLines{
     "next: add to your CMakeLists.txt: find_package(netsplit REQUIRED), then netsplit_program(mine)\n",
     "siguiente: añada a su CMakeLists.txt: find_package(netsplit REQUIRED), y después netsplit_program(mine)\n"};
@@ -404,8 +404,8 @@ Command new_command() {
       {"--language",
        "",
        "NAME",
-       {"python or elixir: write a program that needs no build. Default: C++, or python for an exercise",
-        "python o elixir: escribe un programa que no hay que compilar. Por defecto, C++; en un ejercicio, python"}},
+       {"python, elixir or java: write a program that needs no build. Default: C++, or python for an exercise",
+        "python, elixir o java: escribe un programa que no hay que compilar. Por defecto, C++; en un ejercicio, python"}},
       {"--dir",
        "",
        "FOLDER",

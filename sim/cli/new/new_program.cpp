@@ -35,7 +35,7 @@ NewProgram lab_skeleton(const std::string& name, const std::string& extension,
   if (labs::shipped_lab(name).empty())
     throw BadInput("new", say(kNoSuchLab, shown(name)),
                    say(sentence::flag_choices, fmt::format("{}", fmt::join(labs::kShippedLabs, ", "))));
-  const std::string file = labs::skeleton_name(name) + extension;
+  const std::string file = labs::skeleton_file(name, extension);
   const std::filesystem::path path = (folder / file).lexically_normal();
   return {{{path, programs::shipped_program("labs/" + name + "/" + file, language)}},
           name + " --program " + shell_word(programs::command_for(path.string()))};
@@ -53,7 +53,7 @@ NewProgram new_program(const Arguments& arguments, Language of_comments) {
     throw BadInput("--language", say(kLanguageOnlyFor));
   if (language == std::end(programs::kProgramLanguages))
     throw BadInput("--language", say(kNoLanguageTemplate, shown(wish)),
-                   say(sentence::flag_choices, "python, elixir"));
+                   say(sentence::flag_choices, "python, elixir, java"));
   if (kind == "lab")
     return lab_skeleton(name, std::string(language->extension), arguments.value("--dir").value_or("."),
                         of_comments);

@@ -52,10 +52,37 @@ defmodule Netsplit do
   defp each(n, all, make) when is_list(all) or is_struct(all), do: Enum.reduce(all, n, &effect(&2, make.(&1)))
   defp each(n, one, make), do: effect(n, make.(one))
 
-  defp effect(%{effects: effects} = n, effect) do
-    Server.note_action(effect)
-    %{n | effects: [effect | effects]}
-  end
+  defp effect(n, effect), do: Server.add_effect(n, effect)
+end
+
+defmodule Netsplit.StateMachine do
+  @moduledoc "The actions of a protocol with `uses: \"consensus\"`."
+  alias Netsplit.{Json, Server}
+
+  @doc "Asks the log below to append the command. It may be applied never, once or several times."
+  @spec propose(map, term) :: map
+  def propose(n, command), do: Server.add_effect(n, [:propose, Json.pack(command)])
+
+  @doc "Answers the event `:take_snapshot` with all state that the applied commands have made."
+  @spec snapshot(map, term) :: map
+  def snapshot(n, state), do: Server.add_effect(n, [:snapshot, Json.pack(state)])
+end
+
+defmodule Netsplit.Consensus do
+  @moduledoc "The actions of a protocol with `provides: \"consensus\"`. Commands and snapshots are texts to it."
+  alias Netsplit.Server
+
+  @doc "Gives the state machine above the next committed command."
+  @spec apply_command(map, String.t()) :: map
+  def apply_command(n, command), do: Server.add_effect(n, [:apply, command])
+
+  @doc "Asks for a snapshot of the commands that were applied so far. The event `{:snapshot, index, text}` brings it."
+  @spec ask_snapshot(map, non_neg_integer) :: map
+  def ask_snapshot(n, index), do: Server.add_effect(n, [:"ask-snapshot", index])
+
+  @doc "Replaces the state of the state machine."
+  @spec install(map, String.t()) :: map
+  def install(n, snapshot), do: Server.add_effect(n, [:install, snapshot])
 end
 
 defmodule Netsplit.Server do
@@ -70,16 +97,18 @@ defmodule Netsplit.Server do
   @spec hyphens(atom | String.t()) :: String.t()
   def hyphens(name), do: String.replace(to_string(name), "_", "-")
 
-  @spec note_action(list) :: term
-  def note_action(effect) do
+  @spec add_effect(map, list) :: map
+  def add_effect(%{effects: effects} = n, effect) do
     {_, trace} = Process.info(self(), :current_stacktrace)
     Process.put(:netsplit_actions, [{effect, trace} | Process.get(:netsplit_actions, [])])
+    %{n | effects: [effect | effects]}
   end
 
   @spec run(module, keyword) :: term
   def run(module, options) do
     lists = for key <- [:params, :fields, :state, :messages, :timers, :marks, :commands, :badge, :invariants], do: {key, []}
     declared = Map.new(Keyword.validate!(options, [:name, :about, :provides, :uses, :ordered_channels] ++ lists))
+    declared = if declared[:uses] == "consensus", do: update_in(declared.fields, &[{:leads, :flag} | &1]), else: declared
 
     for key <- [:params, :fields, :state], {name, _} <- declared[key], name in @own_keys do
       raise ArgumentError, "a node already has the key #{inspect(name)}; choose another name"
@@ -95,7 +124,9 @@ defmodule Netsplit.Server do
     [head | lines] = for line <- String.split(File.read!(file), ["\r", "\n"], trim: true), do: Json.decode(line)
     node = System.get_env("NETSPLIT_NODE") || head["node"]
 
-    for %{"node" => ^node, "time" => time, "event" => event} <- lines, reduce: nil do
+    own = Enum.filter(lines, &(&1["protocol"] in [nil, to_string(server.declared.name)]))
+
+    for %{"node" => ^node, "time" => time, "event" => event} <- own, reduce: nil do
       life ->
         words = Enum.reject([event["on"], event["name"], event["from"] || event["peer"]], &is_nil/1)
         IO.puts([String.pad_leading(time, 9), "  #{node}: ", Enum.join(words, " "), body_text(event["body"])])
@@ -256,6 +287,12 @@ defmodule Netsplit.Server do
       "restore" -> optional(module, {:restore, e["peer"]}, %{n | suspected: n.suspected -- [e["peer"]]})
       "broken" -> optional(module, {:broken, e["peer"]}, n)
       "configured" -> optional(module, :configured, n)
+      "applied" -> module.handle({:applied, Json.unpack(e["command"])}, n)
+      "take-snapshot" -> optional(module, :take_snapshot, n)
+      "load-snapshot" -> module.handle({:load_snapshot, Json.unpack(e["snapshot"])}, n)
+      "leader" -> %{n | leads: e["leads"]}
+      "proposed" -> module.handle({:proposed, e["command"]}, n)
+      "snapshot" -> module.handle({:snapshot, e["index"], e["snapshot"]}, n)
       _ -> n
     end
   end

@@ -92,7 +92,7 @@ class Node:
 
     def send(self, to: str | Iterable[str], message: str, /, **body: object) -> None:
         """Sends a copy of the body to on_MESSAGE of one node, or of several. A client gets a reply."""
-        serves_clients = self.provides not in (None, "failure-detector")
+        serves_clients = self.provides not in (None, "failure-detector", "consensus")
         if serves_clients and isinstance(to, str) and not (to in self.nodes and hasattr(self, "on_" + message.replace("-", "_"))):
             return _effect("send", to, _hyphens(message), _pack(body))
         name, packed = _handler_name(self, "on_", message), _pack(body)
@@ -127,6 +127,73 @@ class Node:
         _Step.life.durable = {**_Step.life.durable, **_pack(values)}
         self.saved = _Saved(unpack(_Step.life.durable))
         _effect("durable", _Step.life.durable)
+
+    def _handle_other(self, event: Json) -> None:
+        """Handles an event that only a subclass knows."""
+
+
+class StateMachine(Node):
+    """Runs above a replicated log. All nodes of that log apply the same commands in the same order."""
+
+    uses = "consensus"
+    leads = field("flag", help={"en": "the log below believes that it leads", "es": "el registro inferior cree ser el líder"})
+
+    def propose(self, command: object) -> None:
+        """Asks the log to append a copy of the command. It may be applied never, once or several times."""
+        _effect("propose", pack(command, _warn))
+
+    def when_applied(self, command: Any) -> None:
+        """Called for each committed command. After a restart, the commands since the last snapshot come again."""
+        raise NotImplementedError("a state machine needs the method when_applied(self, command)")
+
+    def take_snapshot(self) -> object:
+        """Returns all state that the applied commands have made. With None, the log keeps its entries."""
+        return None
+
+    def load_snapshot(self, snapshot: Any) -> None:
+        """Replaces that state by a snapshot of any node."""
+        raise NotImplementedError("a state machine with take_snapshot also needs load_snapshot(self, snapshot)")
+
+    def _handle_other(self, event: Json) -> None:
+        if event["on"] == "applied":
+            self.when_applied(unpack(event["command"]))
+        elif event["on"] == "leader":
+            self.leads = event["leads"]
+        elif event["on"] == "load-snapshot":
+            self.load_snapshot(unpack(event["snapshot"]))
+        elif event["on"] == "take-snapshot" and (snapshot := self.take_snapshot()) is not None:
+            _effect("snapshot", pack(snapshot, _warn))
+
+
+class Consensus(Node):
+    """A replicated log below a StateMachine. It needs the flag `leading`. Commands and snapshots are texts to it."""
+
+    provides = "consensus"
+
+    def when_proposed(self, command: str) -> None:
+        """Called when the state machine of this node proposes a command."""
+        raise NotImplementedError("a log needs the method when_proposed(self, command)")
+
+    def apply(self, command: str) -> None:
+        """Gives the state machine the next committed command, after this handler."""
+        _effect("apply", command)
+
+    def ask_snapshot(self, index: int) -> None:
+        """Asks for a snapshot of the commands that were applied so far. when_snapshot gets it, with this index."""
+        _effect("ask-snapshot", index)
+
+    def when_snapshot(self, index: int, snapshot: str) -> None:
+        raise NotImplementedError("a log that calls ask_snapshot needs the method when_snapshot(self, index, snapshot)")
+
+    def install(self, snapshot: str) -> None:
+        """Replaces the state of the state machine, after this handler."""
+        _effect("install", snapshot)
+
+    def _handle_other(self, event: Json) -> None:
+        if event["on"] == "proposed":
+            self.when_proposed(event["command"])
+        elif event["on"] == "snapshot":
+            self.when_snapshot(event["index"], event["snapshot"])
 
 
 class Member(NamedTuple):
@@ -192,7 +259,7 @@ def _serve(declaration: Json, handle: Callable[[Json], None]) -> None:
     if _IS_REPLAY:
         from netsplit_replay import replay  # It imports this module.
 
-        return replay(handle)
+        return replay(declaration["name"], handle)
     if "NETSPLIT_MODULES" not in os.environ:
         sys.exit(f"Start this program through netsplit: netsplit run SCENARIO --program 'python3 {sys.argv[0]}'")
     _write(declaration)
@@ -258,6 +325,8 @@ class _Life:
             if on == "start":
                 type(node).__init__(node)
             getattr(node, on)()
+        else:
+            node._handle_other(event)
         if on != "start" and len(vars(node)) > known:
             _warn_of_typos(list(vars(node))[known:], list(self.fields))
         for name, before in self.fields.items():

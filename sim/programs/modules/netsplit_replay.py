@@ -25,12 +25,12 @@ class _Debugger(pdb.Pdb):
         return _is_own_file(frame.f_code.co_filename) and super().stop_here(frame)
 
 
-def replay(handle: Callable[[Json], None]) -> None:
+def replay(protocol: str, handle: Callable[[Json], None]) -> None:
     """Prints each event with its effects, and stops in pdb before the last one."""
     with open(os.environ["NETSPLIT_REPLAY"], encoding="utf-8-sig") as file:
         lines = [json.loads(line) for line in file if line.strip()]
     node = os.environ.get("NETSPLIT_NODE") or lines[0]["node"]
-    events = [line for line in lines[1:] if line["node"] == node]
+    events = [line for line in lines[1:] if line["node"] == node and line.get("protocol", protocol) == protocol]
     has_debugger = sys.gettrace() is not None or any(name in sys.modules for name in _EDITORS)
     for line in events:
         event: Json = {**line["event"], "id": 1}
@@ -69,12 +69,16 @@ def _heading(node: str, event: Json) -> str:
     name = event.get("name", event.get("peer", ""))
     if event["on"] == "message":
         return f"{event['from']} -> {node}: {_call_text(name, event['body'])}"
+    if "command" in event or "snapshot" in event:
+        return f"{node}: {event['on']} {unpack(event.get('command', event.get('snapshot')))!r}"
     return f"{node}: {event['on']} {_call_text(name, event['body']) if 'body' in event else name}".rstrip()
 
 
 def _effect_text(verb: object, *words: Any) -> str:
     if verb == "send":
         return f"sends {_call_text(words[1], words[2])} -> {words[0]}"
+    if verb in ("propose", "apply", "install"):
+        return f"{verb}({unpack(words[0])!r})"
     return f"{words[0]} = {words[1]!r}" if verb == "field" else ""
 
 
