@@ -1,4 +1,4 @@
-"""Tests the modules, templates and exercises of one language. Usage: languages_test.py PROGRAM Python|Elixir"""
+"""Tests the modules, templates and exercises of one language. Usage: languages_test.py PROGRAM Python|Elixir|Java"""
 
 import json
 import os
@@ -20,7 +20,7 @@ class Language:
         self.folder = Path(folder.name)
 
     def netsplit(self, *words, code=0):
-        environment = dict(os.environ, NETSPLIT_HOME=str(ROOT), LC_ALL="C.UTF-8")
+        environment = dict(os.environ, NETSPLIT_HOME=str(ROOT), LC_ALL="C.UTF-8", XDG_CACHE_HOME=str(self.folder / "cache"))
         done = subprocess.run([PROGRAM, *words], cwd=self.folder, env=environment, capture_output=True, text=True)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         return " ".join((done.stderr + done.stdout).split())
@@ -201,6 +201,86 @@ Netsplit.run(Fifo, name: "fifo", ordered_channels: true, commands: [go: []], mes
         "loop": "Enum.each(Stream.cycle([100]), &Process.sleep/1)",
         "clock": "n = Netsplit.save(n, at: System.os_time())",
     }
+
+
+class Java(Language, unittest.TestCase):
+    interpreter, extension = "java", ".java"
+    mistakes = [
+        ('send("a", new Go());', 4, "probe.java:5: IllegalArgumentException: add the method on(String peer, Go message)"),
+        ('save("x", new StringBuilder());', 4, "java.lang.StringBuilder cannot be sent or saved"),
+        ('after("1s", "early");', 4, "the timer early needs a method"),
+        ('after(20_000, "late", 1);', 0, "a delay of 20000 ns"),
+        ("command(go);", 4, "probe.java:5: StackOverflowError"),
+    ]
+    source = """import java.util.*; import netsplit.Netsplit;
+public class Probe extends Netsplit.Node {
+  enum Role { A, B } record Go() {} record Pair(long term, Set<Role> roles) {} record AValue(Object value) {}
+  void command(Go go) throws Exception {
+    LINE
+  }
+  Object value = Map.of(1, Arrays.asList(2.5e30, null, 7L, 1L << 60), "$set", Set.of("ñ\\n\\"", "x".repeat(300_000)),
+      new Pair(1, Set.of(Role.B)), new TreeMap<>(Map.of("k", true)));
+  String greeting = "";
+  void on(String peer, AValue got) { System.out.println("equal: " + value.equals(got.value())); after("1s", "late", 7); }
+  void timerLate(long number) { System.out.println("about " + number); }
+  protected void declare(Netsplit.Declaration it) { it.name("probe"); it.param("greeting"); }
+  public static void main(String[] words) { Netsplit.run(Probe.class); }
+}
+"""
+    channel = """import netsplit.Netsplit;
+class Fifo extends Netsplit.Node {
+  record Go() {} record Count(int number) {}
+  void command(Go go) { for (int number = 1; number < 10; ++number) send("a", new Count(number)); }
+  void on(String peer, Count count) { System.out.println("got " + count.number()); }
+  protected void whenBroken(String peer) { System.out.println("lost " + peer); }
+  protected void declare(Netsplit.Declaration it) { it.name("fifo"); it.orderedChannels(); }
+  public static void main(String[] words) { Netsplit.run(Fifo.class); }
+}
+"""
+    lines = {
+        "send": 'save("x", value); send("a", new AValue(saved("x", null)));',
+        "print": "System.out.println(greeting);",
+        "raise": 'throw new Exception("oh no");',
+        "loop": "while (true) Thread.sleep(100);",
+        "clock": 'save("at", System.nanoTime());',
+    }
+
+    def test_the_shipped_sources_compile_without_a_warning(self):
+        programs = ROOT / "sim/programs"
+        # The files of one group have different classes.
+        for group in ["modules/*", "labs/*/*", "templates/*"], ["exercises/[hs]*", "exercises/tsae", "../../tests/labs/*/*"]:
+            files = {*programs.glob("modules/*.java"), *(file for one in group for file in programs.glob(one + ".java"))}
+            subprocess.run(
+                ["javac", "-Xlint:all", "-Werror", "--release", "17", "-encoding", "UTF-8", "-d", self.folder, *files], check=True
+            )
+
+    def test_a_program_is_compiled_again_only_when_one_of_its_files_changes(self):
+        helper = self.folder / "Helper.java"
+        helper.write_text('class Helper { static String word = "first"; }')
+        self.assertIn("first", self.probe("System.out.println(Helper.word);", 0))
+        (jar,) = self.folder.glob("cache/netsplit/java/*.jar")
+        compiled = jar.stat().st_ino
+        self.probe("System.out.println(Helper.word);", 0)
+        self.assertEqual(jar.stat().st_ino, compiled)
+        helper.write_text('class Helper { static String word = "other"; }')
+        self.assertIn("other", self.probe("System.out.println(Helper.word);", 0))
+
+    def test_a_file_that_speaks_the_line_protocol_by_itself_still_runs(self):
+        source = r'package any; public class Own { public static void main(String[] words) { System.out.println("{\"netsplit\":1,\"name\":\"" + words[0] + "\"}"); } }'
+        (self.folder / "mine.java").write_text(source)
+        self.assertIn("own-name", self.netsplit("describe", "own-name", "--program", "java mine.java own-name"))
+
+    def test_the_examples_of_the_manual_run_in_java_and_in_scala(self):
+        page = (ROOT / "docs/extending/java.md").read_text("utf-8")
+        for language in "java", "scala":
+            (self.folder / f"Ping.{language}").write_text(re.search(f"```{language}\n(.*?)```", page, re.S)[1])
+        scenario = {"length": "5500ms", "nodes": {"peer": {"names": "a..b", "stack": ["ping"]}}}
+        scenario.update(timeline=[{"at": "2500ms", "crash": "a", "for": "100ms"}], expect=[{"finally": "a.heard == 5"}])
+        (self.folder / "ping.json").write_text(json.dumps(scenario))
+        self.netsplit("run", "ping.json", "--program", "java Ping.java")
+        steps = "\n".join(re.findall(r"(?m)^    ((?:javac|scalac) .*)", page)).replace("sim/programs", str(ROOT / "sim/programs"))
+        subprocess.run(["sh", "-ec", steps], cwd=self.folder, check=True)
+        self.netsplit("run", "ping.json", "--program", re.search(r"--program '(scala .*)'", page)[1])
 
 
 unittest.main()
