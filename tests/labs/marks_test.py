@@ -13,7 +13,7 @@ import xml.etree.ElementTree as ElementTree
 import zipfile
 from pathlib import Path
 
-from rules import solution
+from mistake import below, solution
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = str(Path(sys.argv.pop(1)).resolve())
@@ -136,6 +136,30 @@ class Folders(Case):
         self.write({"old/my_cart.py": SAME_TAGS, "final.py": RIGHT}, "in/eva")
         self.assertEqual(self.grade("in"), {"ana": "5", "bo": "0", "eva": ""})
         self.assertRegex(self.printed, "main.py: .*SyntaxError")
+
+    def test_a_store_is_marked_on_its_students_raft_in_any_language(self):
+        shutil.rmtree(self.home / "short")
+        shutil.copytree(ROOT / "sim/programs/labs/store", self.home / "short")
+        lab = json.loads((self.home / "short/lab.json").read_text())
+        lab["stages"] = [{**lab["stages"][n], "runs": 1, "cases": [], "points": points} for n, points in ((0, 2), (-1, 3))]
+        store, raft = solution("store", extension="java"), solution("raft", extension="java")
+        # The classes are read-only when the program runs.
+        writes = 'if (new java.io.File("/classes/new").mkdir()) return; Netsplit.run('
+        self.write(
+            {
+                "short/lab.json": json.dumps(lab),
+                "in/alone.py": solution("store"),
+                "in/typo.java": store.replace("propose(get);", "propose(got);"),
+            }
+        )
+        self.write({"a.py": solution("store"), "b.py": below("store")}, "in/python")
+        self.write({"src/MyStore.java": store.replace("Netsplit.run(", writes), "src/MyRaft.java": raft}, "in/java")
+        self.write({"my_store.py": solution("store"), "MyRaft.java": raft + "}"}, "in/broken raft")
+        self.assertEqual(self.grade("in"), {"alone": "2", "typo": "0", "python": "5", "java": "5", "broken raft": "2"})
+        feedback = {file.name: file.read_text() for file in (self.home / "in-marks/feedback").iterdir()}
+        self.assertRegex(feedback["typo.txt"], r"typo\.java:\d+: cannot find symbol, symbol: variable got")
+        self.assertIn("needs your program my-raft", feedback["alone.txt"])
+        self.assertRegex("".join(text for name, text in feedback.items() if name.startswith("broken")), r"MyRaft\.java:\d+: ")
 
     def test_one_late_student_and_an_empty_folder(self):
         self.write({"in.zip": zipped({"ana/" + name: text for name, text in SPLIT.items()})})

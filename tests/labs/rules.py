@@ -1,27 +1,7 @@
 """Maps each rule of each lab's task to a wrong program, and to the stage that this program fails."""
 
-from pathlib import Path
-
-SOLUTIONS = Path(__file__).resolve().parent / "solutions"
-
-
-class Mistake:
-    """`rule` quotes the task. `edits` are pairs: a text of a solution, and its wrong form."""
-
-    def __init__(self, rule, stage, *edits, design="solution"):
-        self.rule, self.stage, self.edits, self.design = rule, stage, edits, design
-
-    def source(self, lab):
-        text = solution(lab, self.design)
-        for right, wrong in zip(self.edits[::2], self.edits[1::2]):
-            assert text.count(right) == 1, right
-            text = text.replace(right, wrong)
-        return text
-
-
-def solution(lab, design="solution", extension="py"):
-    return (SOLUTIONS / f"{lab.replace('-', '_')}_{design}.{extension}").read_text()
-
+from mistake import Mistake
+from series_rules import SHARDS, SNAPSHOTS, STORE
 
 SEND_NEWS = 'self.send(peer, "texts", texts=news)'
 BROADCAST = [
@@ -325,4 +305,13 @@ RAFT = [
     Mistake("and then the lengths", "leaders", IS_RECENT, "last_term >= self.term_at(len(self.log))"),
 ]
 
-RULES = {"broadcast": BROADCAST, "cart": CART, "tsae": TSAE, "primary-backup": PRIMARY_BACKUP, "raft": RAFT}
+RULES = {
+    "broadcast": BROADCAST,
+    "cart": CART,
+    "tsae": TSAE,
+    "primary-backup": PRIMARY_BACKUP,
+    "raft": RAFT,
+    "store": STORE,
+    "snapshots": SNAPSHOTS,
+    "shards": SHARDS,
+}

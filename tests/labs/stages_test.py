@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Solutions pass the shipped labs, and a wrong program for each rule fails. Usage: PROGRAM SEEDS [CLASS…]"""
+"""Solutions pass the shipped labs, and a wrong program for each rule fails. Usage: [LABS=a,b] PROGRAM SEEDS [CLASS…]"""
+import json
 import os
 import re
 import shlex
@@ -9,13 +10,16 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from rules import RULES, solution
+from mistake import STACKED, below, solution
+from rules import RULES
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = str(Path(sys.argv.pop(1)).resolve())
 SEEDS = [4227458133569162 + 7919 * n for n in range(int(sys.argv.pop(1)))]
 # Solutions with ticks take longer, and a wrong program that fails in a directed case does so with any seed.
 FEW = 3
+LABS = {lab: RULES[lab] for lab in os.environ.get("LABS", ",".join(RULES)).split(",")}
+LANGUAGES = {"python": "python3", "elixir": "elixir", "java": "java"}
 
 
 class Lab(unittest.TestCase):
@@ -23,14 +27,18 @@ class Lab(unittest.TestCase):
         self.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
     def netsplit(self, *words, typed=""):
-        environment = {**os.environ, "NETSPLIT_HOME": str(ROOT)}
+        environment = {**os.environ, "NETSPLIT_HOME": str(ROOT), "XDG_CACHE_HOME": str(self.home / "cache")}
         return subprocess.run(
             [PROGRAM, *map(str, words)], input=typed, cwd=self.home, env=environment, text=True, capture_output=True
         )
 
-    def check(self, code, lab, source, *flags, interpreter="python3"):
-        (self.home / "mine").write_text(source)
-        done = self.netsplit("lab", lab, "--program", interpreter + " mine", *flags)
+    def check(self, code, lab, source, *flags, interpreter="python3", below=None):
+        extension = ".java" if interpreter == "java" else ""
+        (self.home / f"mine{extension}").write_text(source)
+        if below:
+            (self.home / f"below{extension}").write_text(below)
+            flags += "--program", f"java below{extension}" if extension else "python3 below"
+        done = self.netsplit("lab", lab, "--program", f"{interpreter} mine{extension}", *flags)
         self.assertEqual(done.returncode, code, done.stdout + done.stderr)
         self.assertNotIn("ends with an error", done.stdout)
         return done.stdout
@@ -38,13 +46,13 @@ class Lab(unittest.TestCase):
 
 class Solutions(Lab):
     def test_solutions_pass(self):
-        for lab in RULES:
+        for lab in LABS:
             for seed in SEEDS:
                 with self.subTest(lab=lab, seed=seed):
-                    self.check(0, lab, solution(lab), "-q", "--seed", seed)
+                    self.check(0, lab, solution(lab), "-q", "--seed", seed, below=below(lab))
 
     def test_solutions_with_ticks_and_records_pass(self):
-        for lab in RULES:
+        for lab in [lab for lab in LABS if lab not in STACKED]:
             for seed in SEEDS[:FEW]:
                 with self.subTest(lab=lab, seed=seed):
                     self.check(0, lab, solution(lab, "ticks"), "-q", "--seed", seed)
@@ -61,12 +69,13 @@ class Mistakes(Lab):
                     self.assertTrue(any(quote in sentence for quote in quotes), sentence)
 
     def test_each_wrong_program_fails_its_stage(self):
-        for lab, mistakes in RULES.items():
+        for lab, mistakes in LABS.items():
             for mistake in mistakes:
                 with self.subTest(lab=lab, rule=mistake.rule):
                     runs = []
                     for seed in SEEDS:
-                        line = self.check(1, lab, mistake.source(lab), "-q", "-j1", "--stage", mistake.stage, "--seed", seed)
+                        flags = "-q", "-j1", "--stage", mistake.stage, "--seed", seed
+                        line = self.check(1, lab, mistake.source(lab), *flags, below=mistake.below(lab))
                         runs.append(int(line.split(": run ")[1].split()[0]))
                         if len(runs) == FEW and max(runs) - min(runs) < FEW:
                             break
@@ -75,13 +84,14 @@ class Mistakes(Lab):
 
 class Feedback(Lab):
     def test_a_reduced_run_repeats_and_a_solution_passes_it(self):
-        for lab, mistakes in RULES.items():
+        for lab, (*_, mistake) in LABS.items():
             with self.subTest(lab=lab):
-                printed = self.check(1, lab, mistakes[-1].source(lab), "--stage", mistakes[-1].stage)
+                printed = self.check(1, lab, mistake.source(lab), "--stage", mistake.stage, below=mistake.below(lab))
                 self.assertIn("<svg", (self.home / f"{lab}.failure.svg").read_text())
                 run = shlex.split(re.search(r" (run \S+failure.json .*)", printed)[1]) + ["--json"]
                 self.assertIn('"verdict": "failed"', self.netsplit(*run).stdout)
                 (self.home / "mine").write_text(solution(lab))
+                (self.home / "below").write_text(below(lab) or "")
                 self.assertIn('"verdict": "held"', self.netsplit(*run).stdout)
 
     def test_requests_and_replies_show_their_operation(self):
@@ -144,14 +154,73 @@ class Debugger(Lab):
         )
 
 
-class BothLanguages(Lab):
+class Stacks(Lab):
+    def test_a_stage_without_the_second_program_keeps_the_earlier_points(self):
+        for second, reason in (None, "needs your program my-raft"), (solution("raft"), "cannot run on your program my-raft"):
+            result = json.loads(self.check(1, "snapshots", solution("store"), "--json", below=second))
+            self.assertEqual([stage["status"] for stage in result["stages"]], ["passed"] * 2 + ["not-run"] * 3)
+            self.assertEqual(result["points"], 2)
+            self.assertIn(reason, result["stages"][2]["feedback"])
+
+    def test_the_programs_may_come_in_any_order(self):
+        self.check(0, "snapshots", below("snapshots"), "-q", "--stage", "bounded", below=solution("store"))
+        self.assertIn(
+            "takes only one program",
+            self.netsplit("lab", "raft", "--program", "python3 mine", "--program", "python3 below").stderr,
+        )
+
+    def test_a_stacked_raft_still_passes_its_own_lab(self):
+        self.check(0, "raft", below("store"), "-q", "--stage", "log")
+
+    def test_the_events_show_the_commands_and_hide_the_shipped_log(self):
+        printed = self.check(1, "store", solution("store").replace(" and operation not in self.executed", ""), "--stage", "once")
+        self.assertRegex(printed, r'(?s)proposes \["put",\d+,0,1000\].*applies \["put",\d+,0,1000\].*from 2000 back to 1000')
+        self.assertNotIn("append", (self.home / "store.failure.txt").read_text())
+
+    def test_a_log_may_apply_only_what_was_proposed(self):
+        (self.home / "mine").write_text(solution("store"))
+        (self.home / "below").write_text(below("store").replace("self.base][1])", "self.base])"))
+        done = self.netsplit("lab", "store", "--stage", "own-raft", "--program", "python3 mine", "--program", "python3 below")
+        self.assertIn("nobody has proposed the command", " ".join(done.stdout.split()))
+
+    def test_the_debugger_repeats_either_program_alone(self):
+        wrong = below("store").replace("elif self.leader:", "elif False:")
+        self.check(1, "store", solution("store"), "--stage", "own-raft", below=wrong)
+        for file, own, other in ("mine", "get(", "append("), ("below", "append(", "get("):
+            session = self.netsplit(
+                "lab", "--debug", "store.failure.jsonl", "--node", "a", "--program", "python3 " + file, typed="c\n"
+            )
+            self.assertIn(own, session.stdout)
+            self.assertNotIn(other, session.stdout)
+
+
+class JavaSolutions(Lab):
+    def test_raft_and_the_store_pass(self):
+        raft, store = solution("raft", extension="java"), solution("store", extension="java")
+        for seed in SEEDS:
+            self.check(0, "raft", raft, "-q", "--seed", seed, interpreter="java")
+            self.check(0, "store", store, "-q", "--seed", seed, interpreter="java", below=raft)
+        self.check(0, "snapshots", store, "-q", "--stage", "load", interpreter="java")
+
+
+class Languages(Lab):
+    def test_a_store_in_elixir_runs_on_a_raft_in_python(self):
+        source = solution("store", extension="exs")
+        self.check(0, "snapshots", source, "-q", "--stage", "behind", interpreter="elixir", below=below("snapshots"))
+
+    def test_the_debugger_repeats_a_node_in_java(self):
+        source = solution("store", extension="java").replace("if (executed.add(put.operation())) ", "")
+        printed = self.check(1, "store", source, "--stage", "once", interpreter="java")
+        session = self.netsplit(*shlex.split(re.search(r" (lab --debug .*)", printed)[1]))
+        self.assertRegex(session.stdout, r"(?s)applied Put\[operation=\d+, key=0, value=1000\]\nThis is the last event.*data")
+
     def test_solutions_in_elixir_pass(self):
         for lab in "broadcast", "cart":
             self.check(0, lab, solution(lab, extension="exs"), "-q", interpreter="elixir")
 
     def test_each_skeleton_starts_and_earns_nothing(self):
-        for lab in RULES:
-            for language, interpreter in ("python", "python3"), ("elixir", "elixir"):
+        for lab in LABS:
+            for language, interpreter in LANGUAGES.items():
                 with self.subTest(lab=lab, language=language):
                     self.netsplit("new", "lab", lab, "--language", language, "--lang", "es", "--dir", lab + language)
                     source = next((self.home / (lab + language)).iterdir()).read_text()
