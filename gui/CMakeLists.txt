@@ -40,8 +40,9 @@ join_scripts(labs_script elements site_texts files engine_script editor labs)
 join_scripts(app_script elements site_texts files canvas cards engine_script unpacking links crew dropped app)
 join_scripts(syllabus_script progress syllabus_parts files unpacking answer_file markup exercise assignment syllabus)
 # What runs beside a page is checked with them; gui/web/pack.py puts it together.
-set(worker_script "const packed = '', size = 0;\n/** @type {(module: object) => Promise<any>} */\nconst Netsplit = async () => null;\n")
-foreach(part unpack yaml_events python worker)
+string(CONCAT worker_script "const packed = '', size = 0, streamStarts = [0], operandStreams = [[0]];\n"
+              "/** @type {(module: object) => Promise<any>} */\nconst Netsplit = async () => null;\n")
+foreach(part unpack streams yaml_events python worker)
   file(READ "${CMAKE_CURRENT_SOURCE_DIR}/web/${part}.js" text)
   string(APPEND worker_script "${text}")
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/web/${part}.js")

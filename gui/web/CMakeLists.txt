@@ -11,7 +11,8 @@ set(engine "${PROJECT_BINARY_DIR}/netsplit-engine.js")
 set(NETSPLIT_JS_YAML "/usr/share/nodejs/js-yaml/dist/js-yaml.min.js" CACHE FILEPATH "The parser of YAML in a browser")
 set(NETSPLIT_JS_YAML_LICENCE "/usr/share/doc/node-js-yaml/copyright" CACHE FILEPATH "Its licence, which goes with each copy")
 set(here "${CMAKE_CURRENT_SOURCE_DIR}")
-add_custom_command(OUTPUT "${engine}" DEPENDS netsplit_wasm pack.py unpack.js yaml_events.js python.js worker.js VERBATIM
+add_custom_command(OUTPUT "${engine}" DEPENDS netsplit_wasm pack.py unpack.js streams.js yaml_events.js python.js worker.js VERBATIM
   COMMAND python3 "${here}/pack.py" $<TARGET_FILE:netsplit_wasm> "${engine}"
-          "${NETSPLIT_JS_YAML_LICENCE}" "${NETSPLIT_JS_YAML}" "${here}/unpack.js" "${here}/yaml_events.js" "${here}/python.js" "${here}/worker.js")
+          "${NETSPLIT_JS_YAML_LICENCE}" "${NETSPLIT_JS_YAML}" "${here}/unpack.js" "${here}/streams.js"
+          "${here}/yaml_events.js" "${here}/python.js" "${here}/worker.js")
 add_custom_target(netsplit_engine DEPENDS "${engine}")

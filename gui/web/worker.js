@@ -3,7 +3,7 @@ async function unpack() {
   const text = atob(packed), bytes = new Uint8Array(text.length);
   // Millions of them: a function for each would take a quarter of a second.
   for (let i = 0; i < text.length; ++i) bytes[i] = text.charCodeAt(i);
-  return unpackLzma(bytes, size);
+  return joinStreams(unpackLzma(bytes, size), streamStarts, operandStreams);
 }
 
 let told = 0;
