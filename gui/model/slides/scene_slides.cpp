@@ -215,10 +215,16 @@ std::string animated_svg(Player& player, const Lesson& lesson, Language language
       messages += scenes::frame_messages(player.recording(), *scene, moment, moment.time + step,
                                          static_cast<std::size_t>(frame));
   }
+  // Each animated group slows a browser's loading. Texts and icons lie on top in any order, so those with the
+  // same frames share a group.
+  std::map<std::vector<bool>, std::string> topmost;
   for (const auto& [key, frames] : elements) {
-    if (std::get<pictures::Depth>(key) >= pictures::Depth::card) all += std::exchange(messages, {});
-    all += scenes::shown_in(frames, std::get<std::string>(key));
+    const auto& [depth, order, element] = key;
+    if (depth >= pictures::Depth::card) all += std::exchange(messages, {});
+    if (depth == pictures::Depth::ink) topmost[frames] += element;
+    else all += scenes::shown_in(frames, element);
   }
+  for (const auto& [frames, group] : topmost) all += scenes::shown_in(frames, group);
   return pictures::svg_document(lesson.blueprint->scenario.called().in(language), all);
 }
 
