@@ -44,10 +44,11 @@ async function drive({ cases, link, fingerprint, scenario, programs, otherOrigin
   }
   if (programs) {
     const shown = [];
-    await open("labs.html#lab=cart&lang=en");
-    for (const source of programs) {
+    for (const { lab = "cart", source, runs = true } of programs) {
+      await open(`labs.html#lab=${lab}&lang=en`);
       Object.assign(by("code"), { value: source }).dispatchEvent(new view.Event("input"));
-      await open("labs.html#lab=cart&lang=en");
+      if (!runs) continue;
+      await open(`labs.html#lab=${lab}&lang=en`);
       if (!by("result").hidden) throw new Error("a program ran unasked");
       by("run").click();
       await until(() => !by("result").hidden);
@@ -199,7 +200,13 @@ async function main() {
 
   const wrong = fs.readFileSync(path.join(home, "tests/labs/solutions/cart_solution.py"), "utf8").replace(", count=self.count", "");
   const fetching = `import js\nasking = js.XMLHttpRequest.new()\nasking.open("GET", "${addressOf(other)}", False)\nasking.send()`;
-  const [endless, failed, refused] = await inNewProfile({ programs: ["while True: pass", wrong, fetching] });
+  const solved = (file) => fs.readFileSync(path.join(home, "tests/labs/solutions", file), "utf8");
+  const [endless, failed, refused, stacked] = await inNewProfile({ programs: [
+    ...["while True: pass", wrong, fetching].map((source) => ({ source })),
+    { lab: "raft", source: solved("raft_stacked.py").replace("self.base >= 10", "self.base >= 35"), runs: false },
+    { lab: "snapshots", source: solved("store_solution.py") }] });
+  assert.match(stacked.verdict, /more than 30 entries.*Passed 2 of 5/);
+  assert.match(stacked.outcome, /not met/);
   fs.writeFileSync(path.join(there, "cart.py"), wrong);
   assert.equal(endless.verdict, "Stopped.");
   assert.match(failed.verdict, /Passed 4 of 5/);
