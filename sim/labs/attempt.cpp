@@ -27,6 +27,9 @@ constexpr Text kBelowMissing{
     "La fase {} necesita además su programa {}. El enunciado explica cómo añadirlo."};
 constexpr Text kBelowMisfit{"Stage {} cannot run on your program {}: {}",
                             "La fase {} no puede ejecutarse sobre su programa {}: {}"};
+constexpr Text kBelowWithoutService{
+    "it provides no service to the program above. The task says how to declare one.",
+    "no ofrece ningún servicio al programa de encima. El enunciado explica cómo declararlo."};
 constexpr Text kRunsMissing{
     "the stage {} could not make all its runs. Check its random steps, and the free memory",
     "la fase {} no pudo hacer todas sus ejecuciones. Revise sus pasos aleatorios y la memoria libre"};
@@ -168,30 +171,36 @@ Feedback shown_run(const Stage& part, hunt::Candidate run, const AttemptOptions&
 /// The running programs, by their commands.
 using Registries = std::map<std::vector<std::string>, Registry>;
 
-/// Starts the programs of a stage. Throws BadInput if they do not fit it.
-void prepare_stage(const Lab& lab, const Stage& stage, const AttemptOptions& options,
-                   Registries& registries) {
-  for (const Stage* const part : stage.parts()) {
-    const std::vector<std::string> commands = commands_of(*part, options);
-    if (!registries.contains(commands))
-      registries.emplace(commands, registry_with(programs::start_programs(commands, {})));
-    quarry_of(lab, *part, registries.at(commands));
-  }
+/// Throws BadInput if a program cannot start.
+const Registry& started(const Stage& part, const AttemptOptions& options, Registries& registries) {
+  const std::vector<std::string> commands = commands_of(part, options);
+  if (!registries.contains(commands))
+    registries.emplace(commands, registry_with(programs::start_programs(commands, {})));
+  return registries.at(commands);
 }
 
-/// Prepares a stage that needs the second program. Returns why it cannot run, or an empty text. A student
-/// whose second program is unfinished keeps the points of the earlier stages.
-UserText prepare_below(const Lab& lab, std::size_t position, const AttemptOptions& options,
-                       Registries& registries) try {
-  if (options.below.empty()) return say(kBelowMissing, position + 1, lab.stages[position].below);
-  prepare_stage(lab, lab.stages[position], options, registries);
+/// Throws BadInput if the programs do not fit the stage.
+void prepare_stage(const Lab& lab, const Stage& stage, const AttemptOptions& options,
+                   Registries& registries) {
+  for (const Stage* const part : stage.parts()) quarry_of(lab, *part, started(*part, options, registries));
+}
+
+/// Says what the second program lacks for a stage that needs it. Empty if it fits. A student whose second
+/// program is unfinished keeps the points of the earlier stages.
+UserText obstacle_of(const Lab& lab, std::size_t position, const AttemptOptions& options,
+                     Registries& registries) try {
+  const Stage& stage = lab.stages[position];
+  if (options.below.empty()) return say(kBelowMissing, position + 1, stage.below);
+  for (const Stage* const part : stage.parts()) {
+    const LoadedProgram& second = started(*part, options, registries).programs().at(1);
+    if (second.name != stage.below) return say(kBelowMissing, position + 1, stage.below);
+    if (!second.protocol || second.protocol->provides.empty())
+      return say(kBelowMisfit, position + 1, stage.below, say(kBelowWithoutService));
+  }
   return {};
 } catch (const BadInput& error) {
-  const std::vector<Problem> problems = error.problems().sorted();
-  // An error without a pointer only sums up the others.
-  const auto exact = std::ranges::find_if(problems, [](const Problem& one) { return !one.pointer.empty(); });
   return say(kBelowMisfit, position + 1, lab.stages[position].below,
-             (exact == problems.end() ? problems.front() : *exact).message);
+             error.problems().sorted().front().message);
 }
 
 /// Sets the status and the runs of `result`. Returns nothing if the stage passes.
@@ -229,8 +238,10 @@ Attempt attempt(const Lab& lab, const AttemptOptions& options) {
     if (lab.stages[one.stage].below.empty()) prepare_stage(lab, lab.stages[one.stage], options, registries);
   for (StageResult& one : result.stages) {
     const Stage& stage = lab.stages[one.stage];
-    if (result.has_passed() && !stage.below.empty())
-      result.obstacle = prepare_below(lab, one.stage, options, registries);
+    if (result.has_passed() && !stage.below.empty()) {
+      result.obstacle = obstacle_of(lab, one.stage, options, registries);
+      if (result.obstacle.empty()) prepare_stage(lab, stage, options, registries);
+    }
     if (result.has_passed()) result.feedback = run_stage(lab, one, registries, options);
     result.most_points += stage.points;
     if (result.has_passed()) result.points += stage.points;

@@ -27,6 +27,7 @@ constexpr Text kListStart{"{}: starts", "{}: arranca"}, kListCrash{"{}: crashes"
 constexpr Text kListProposes{"proposes {}", "propone {}"}, kListApplies{"applies {}", "aplica {}"},
     kListTakes{"takes the snapshot {}", "toma la instantánea {}"},
     kListLoads{"loads the snapshot {}", "carga la instantánea {}"},
+    kListSame{"… {0} {0:entry|entries} as before", "… {0} {0:entrada|entradas} como antes"},
     kListShippedLog{"{}: netsplit's {}", "{}: el {} de netsplit"};
 /// By Outcome.
 constexpr Text kListOutcomes[] = {{"operation {} begins", "empieza la operación {}"},
@@ -37,7 +38,7 @@ constexpr Text kListOutcomes[] = {{"operation {} begins", "empieza la operación
 
 /// A message that took longer shows when it was sent.
 constexpr Duration kLate = std::chrono::milliseconds{50};
-constexpr std::size_t kLongestListed = 400;
+constexpr std::size_t kLongestListed = 400, kLongestWholeList = 120;
 
 /// The modules wrap sets, tuples and records, as in {"$set": […]}. A log holds each command as a text with
 /// JSON.
@@ -63,6 +64,24 @@ const MessageInfo* request_to_program(const Record& record, const Blueprint& blu
         served != service.serves.end())
       return &served->messages[static_cast<std::size_t>(message - port->messages.data())];
   return nullptr;
+}
+
+/// The body of such a message is a text with JSON.
+bool is_between_programs(const Record& record, const Blueprint& blueprint) {
+  const PortInfo* const port = message_of(record, blueprint).port;
+  return port != nullptr && record.body != nullptr &&
+         std::ranges::any_of(blueprint.protocols, [&](const auto& protocol) {
+           return protocol->tag == nullptr && !protocol->serves.empty() &&
+                  protocol->serves.front().name == port->name;
+         });
+}
+
+/// "Put" for a record that a module has wrapped as {"$:Store.Put": […]}. Otherwise empty.
+std::string class_of(const Json& value) {
+  if (!value.is_object() || value.members().size() != 1 || !value.members()[0].key.starts_with("$:"))
+    return {};
+  const std::string& tag = value.members()[0].key;
+  return printable(tag.substr(tag.find_last_of(":.$") + 1));
 }
 
 /// Whether a request for consensus comes from a program, or such an indication goes to one.
@@ -93,8 +112,31 @@ std::string EventList::text_of(const Value& value) const {
       kLongestListed);
 }
 
+std::string EventList::change_text(const Value& before, const Value& after) const {
+  std::string whole = text_of(after);
+  if (after.type != ValueType::word || whole.size() <= kLongestWholeList) return whole;
+  const Json old = json_or_text(before.word);
+  Json list = json_or_text(after.word);
+  if (!old.is_array() || !list.is_array()) return whole;
+  const auto first_new =
+      std::mismatch(list.items().begin(), list.items().end(), old.items().begin(), old.items().end()).first;
+  const std::ptrdiff_t same = first_new - list.items().begin();
+  if (same == 0) return whole;
+  list.items().erase(list.items().begin(), first_new);
+  const std::string rest = text_of(Value::text(to_json_text(list)));
+  return "[" + format(language_, kListSame, same) + (list.items().empty() ? "]" : "," + rest.substr(1));
+}
+
 std::string EventList::with_body(const Record& record) const {
   std::vector<TraceField> fields = names_.fields(record);
+  // The fields of a program's message are cut short, and could then not lose their tags.
+  if (is_between_programs(record, run_.blueprint())) {
+    const Json body = json_or_text(*static_cast<const std::string*>(record.body));
+    for (TraceField& field : fields)
+      if (const Json* const whole = body.find(field.name);
+          whole != nullptr && field.value.type == ValueType::word)
+        field.value.word = whole->is_string() ? printable(whole->text()) : to_json_text(*whole);
+  }
   if (const MessageInfo* const request = request_to_program(record, run_.blueprint()))
     for (auto& [name, value] : request->content(record.body))
       fields.push_back({std::move(name), std::move(value)});
@@ -114,6 +156,7 @@ void EventList::begin(const Record& record, const UserText& what, bool is_notabl
                      kNoEvent,
                      {what.in(language_)},
                      is_notable});
+  events_.back().is_fault = record.kind == RecordKind::crashed || record.kind == RecordKind::fault_begins;
 }
 
 void EventList::add_effect(NodeId node, const std::string& line, bool is_notable) {
@@ -169,8 +212,9 @@ void EventList::add_stack_call(const Record& record) {
   const programs::Payloads* const payloads = programs::payloads_of(run_.stacks());
   if (payloads == nullptr || !concerns_state_machine(record, run_)) return;
   const auto add = [&](const Text& sentence, const auto& payload) {
-    add_effect(record.node, format(language_, sentence, text_of(Value::text(payloads->text_of(payload)))),
-               record.kind == RecordKind::request);
+    const std::string& text = payloads->text_of(payload);
+    add_effect(record.node,
+               format(language_, sentence, class_of(json_or_text(text)) + text_of(Value::text(text))), false);
   };
   const std::string name = names_.subject(record);
   if (name == Propose::name) add(kListProposes, static_cast<const Propose*>(record.body)->command);
@@ -246,8 +290,8 @@ void EventList::add_changes(NodeId node) {
     if (layer.protocol->tag != nullptr) continue;
     for (const LayerState::Field& field : layer.fields) {
       Value& known = fields_.try_emplace({node, field.field}, field.value).first->second;
-      if (std::exchange(known, field.value) != field.value)
-        add_effect(node, field.field->name + " = " + text_of(field.value), true);
+      if (const Value before = std::exchange(known, field.value); before != field.value)
+        add_effect(node, field.field->name + " = " + change_text(before, field.value), true);
     }
   }
 }

@@ -20,6 +20,8 @@ struct ListedEvent {
   /// It changes a field, sets a mark, prints, or is a fault or an operation of a client.
   bool is_notable = false;
   bool is_loss = false;
+  /// A crash, or the beginning of another fault.
+  bool is_fault = false;
 };
 
 /// "1.250 s"
@@ -52,6 +54,8 @@ class EventList final : private Observer {
   /// "vote(term=3, granted=true)"
   std::string with_body(const Record& record) const;
   std::string text_of(const Value& value) const;
+  /// The same for a field. A long list leaves out the entries that it had before.
+  std::string change_text(const Value& before, const Value& after) const;
 
   const Simulation& run_;
   BlueprintNames names_;

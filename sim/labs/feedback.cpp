@@ -26,13 +26,15 @@ constexpr Text kEventFlood{
     "At {}, the run exceeds {} events. Look for messages that answer each other for ever, or for a very short timer.",
     "A los {}, la ejecución supera los {} eventos. Busque mensajes que se respondan sin fin o un temporizador muy corto."};
 constexpr Text kOtherRun{
-    "The run passes when it is repeated. Look for global variables and for the real clock.",
-    "Al repetirla, la ejecución no falla. Busque variables globales o usos del reloj real."};
+    "The run passes when it is repeated. Look for global or static variables, and for the real clock.",
+    "Al repetirla, la ejecución no falla. Busque variables globales o estáticas y usos del reloj real."};
 constexpr Text kTeachersHint{"Hint: {}", "Pista: {}"}, kProgramWarning{"Warning: {}", "Aviso: {}"};
 constexpr Text kSeenValues{"Values: {}.", "Valores: {}."};
 constexpr Text kLeftOutEvents{"{0} {0:event|events} left out", "{0} {0:evento omitido|eventos omitidos}"};
 
 constexpr std::size_t kMainEvents = 30, kLastEvents = 4, kDrawnEvents = 14;
+/// One in so many main events is reserved for a fault. The repetitions of a client would push them all out.
+constexpr std::size_t kFaultShare = 5;
 
 /// The first failure of a run.
 struct Failure {
@@ -98,13 +100,15 @@ Failure play_to_failure(Simulation& run, EventList& list, ProgramOutput& output,
   return {{say(kProgramError, time_of_event(run.now(), language), error.says())}};
 }
 
-/// The very last events, and the last notable ones with the senders of their messages and their own lost
-/// messages. Further events fill the room that is left, from the start.
+/// The last faults and events, and the last notable ones with the senders of their messages and their own
+/// lost messages. Further events fill the room that is left, from the start.
 std::set<std::size_t> main_events(const std::vector<ListedEvent>& events, std::size_t most) {
   std::set<EventId> notable, senders;
   std::set<std::size_t> chosen;
   for (const ListedEvent& event : events)
     if (event.is_notable) notable.insert(event.event);
+  for (std::size_t e = events.size(); e-- > 0 && chosen.size() < most / kFaultShare;)
+    if (events[e].is_fault) chosen.insert(e);
   for (std::size_t e = events.size(); e-- > 0 && chosen.size() < most;) {
     const ListedEvent& event = events[e];
     if (event.is_notable && event.origin != kNoEvent) senders.insert(event.origin);

@@ -94,6 +94,13 @@ SNAPSHOTS = [
         "self.commit = index",
         design="stacked",
     ),
+    Mistake(
+        "Keep the index and the term of the last removed entry",
+        "storm",
+        "(self.term_at(self.length()), self.length())",
+        "(self.term_at(self.length()), len(self.log))",
+        design="stacked",
+    ),
     Mistake("and install it at the start", "storm", "if self.snapshot:", "if False:", design="stacked"),
     Mistake(
         "Save the snapshot together with the log",
@@ -110,6 +117,14 @@ SHARDS = [
     Mistake("The shards of configuration 1 begin empty", "serve", "owner == self.group and number == 1", "number == 1"),
     Mistake(
         "and refuse the others", "serve", "!= self.group:\n            self.send(client", "< 0:\n            self.send(client"
+    ),
+    Mistake(
+        "Serve the shards of your group",
+        "serve",
+        "        self.request(client, operation, key, None)",
+        "        if self.leads and key % SHARDS in self.owned:\n"
+        '            self.send(client, "get_ok", operation=operation, value=self.data.get(key, 0))\n'
+        "        self.request(client, operation, key, None)",
     ),
     Mistake("No shard may ever have two owners", "move", "        self.owned.remove(shard)\n", ""),
     Mistake("only when the keys have arrived", "move", AWAIT, AWAIT + "; self.owned.append(shard)"),

@@ -62,6 +62,19 @@ class ShardsCheck(Check):
                 )
         return None
 
+    def check_served(self) -> Objection:
+        lacking = set(range(SHARDS)).difference(*(shards for _number, shards in self.newest.values()))
+        if not lacking:
+            return None
+        states = sorted(self.newest.items())
+        return say(
+            "No group serves shard {}. The groups are in the configurations {}, and serve the shards {}.",
+            "Ningún grupo sirve el fragmento {}. Los grupos están en las configuraciones {} y sirven los fragmentos {}.",
+            min(lacking),
+            [number for _group, (number, _shards) in states],
+            [sorted(shards) for _group, (_number, shards) in states],
+        )
+
     def check_only_owned(self) -> Objection:
         return self.foreign
 
