@@ -157,8 +157,8 @@ class Folders(Case):
         self.write({"my_store.py": solution("store"), "MyRaft.java": raft + "}"}, "in/broken raft")
         self.assertEqual(self.grade("in"), {"alone": "2", "typo": "0", "python": "5", "java": "5", "broken raft": "2"})
         feedback = {file.name: file.read_text() for file in (self.home / "in-marks/feedback").iterdir()}
-        self.assertRegex(feedback["typo.txt"], r"typo\.java:\d+: cannot find symbol, symbol: variable got")
-        self.assertIn("needs your program my-raft", feedback["alone.txt"])
+        self.assertRegex(feedback["typo.result.json"], r"typo\.java:\d+: cannot find symbol, symbol: variable got")
+        self.assertIn("needs your program my-raft", feedback["alone.result.json"])
         self.assertRegex("".join(text for name, text in feedback.items() if name.startswith("broken")), r"MyRaft\.java:\d+: ")
 
     def test_one_late_student_and_an_empty_folder(self):
