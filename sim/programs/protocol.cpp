@@ -48,6 +48,8 @@ bool names_consensus(const Line& declaration, const char* key) {
 Line parameters_of(const Line& declaration) {
   Line params = part_of(declaration, "params");
   if (!names_consensus(declaration, "provides")) return params;
+  // Elixir writes an empty schema as a list.
+  if (params.empty()) params = Line::object();
   if (params.contains(kVotersParameter)) reject(kOwnVoters);
   params[kVotersParameter] = {{"type", "nodes"}, {"help", {{"en", kVotersHelp.en}, {"es", kVotersHelp.es}}}};
   return params;

@@ -208,6 +208,27 @@ class Languages(Lab):
         source = solution("store", extension="exs")
         self.check(0, "snapshots", source, "-q", "--stage", "behind", interpreter="elixir", below=below("snapshots"))
 
+    def test_a_store_in_python_runs_on_a_log_in_elixir(self):
+        """The log has one node, so it commits at once. Each command ends in a snapshot, which a restart installs."""
+        (self.home / "log.exs").write_text(
+            """Code.require_file("netsplit.ex", System.fetch_env!("NETSPLIT_MODULES"))
+defmodule Log do
+  import Netsplit.Consensus
+  def handle(:start, n), do: if(n.saved[:state], do: install(n, n.saved.state), else: n)
+  def handle({:proposed, command}, n), do: n |> apply_command(command) |> ask_snapshot(1)
+  def handle({:snapshot, 1, state}, n), do: Netsplit.save(n, state: state)
+end
+Netsplit.run(Log, name: "log", provides: "consensus", fields: [leading: :flag])
+"""
+        )
+        (self.home / "mine").write_text(solution("store"))
+        nodes = {"a": {"stack": ["log", "my-store"]}, "ana": {"stack": ["register-client"]}}
+        expect = [{"finally": "register.linearizable"}, {"finally": "ana.done > 60"}]
+        scenario = {"length": "20s", "nodes": nodes, "timeline": [{"at": "9s", "crash": "a", "for": "1s"}], "expect": expect}
+        (self.home / "one.json").write_text(json.dumps(scenario))
+        done = self.netsplit("run", "one.json", "--program", "python3 mine", "--program", "elixir log.exs")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
     def test_the_debugger_repeats_a_node_in_java(self):
         source = solution("store", extension="java").replace("if (executed.add(put.operation())) ", "")
         printed = self.check(1, "store", source, "--stage", "once", interpreter="java")
