@@ -15,7 +15,6 @@
 #include "sim/course/puzzle.hpp"
 #include "sim/course/reader.hpp"
 #include "sim/course/words.hpp"
-#include "sim/programs/load.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/words/words.hpp"
 
@@ -234,7 +233,8 @@ std::optional<std::size_t> option_by_words(const Handout::Field& field, const Gi
 std::optional<GivenAnswer> program_answer(const std::string& file) {
   const std::string extension = lower_case(std::filesystem::path(file).extension().string());
   const std::string source = saved_text(file, kLargestProgram).value_or("");
-  if (source.empty() || programs::language_of(extension) == nullptr || loads_neighbour(source, file))
+  if (source.empty() || (extension != ".py" && extension != ".exs" && extension != ".java") ||
+      loads_neighbour(source, file))
     return {};
   return GivenAnswer{.option_id = extension, .answer = both(source)};
 }

@@ -247,8 +247,8 @@ TEST_CASE("a study does not let a run without a result look good") {
   LiveRun run;
   Json question{{"ask", "study"},
                 {"file", "x.json"},
-                {"setting", "/timeline/0/at"},
-                {"values", "1s, 9500ms"},
+                {"setting", "/network/delay"},
+                {"values", "1s, 20s"},
                 {"seeds", "2"}};
   // The second download is still in transit at the end.
   question.add("text",
@@ -259,8 +259,8 @@ TEST_CASE("a study does not let a run without a result look good") {
   REQUIRE(answer.find("done") != nullptr);
   while (answer["done"].integer() < 4) answer = answer_of(run, {{"ask", "study"}});
   const std::string text = to_json_text(answer);
-  CHECK(text.find("with 9500ms, no run has measured it") != std::string::npos);
-  CHECK(text.find("untested expectation: 0 % with 1s, and 100 % with 9500ms") != std::string::npos);
+  CHECK(text.find("with 20s, no run has measured it") != std::string::npos);
+  CHECK(text.find("untested expectation: 0 % with 1s, and 100 % with 20s") != std::string::npos);
 }
 
 TEST_CASE("the parts of a web application connect themselves in any order") {
