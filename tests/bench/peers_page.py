@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the same work on netsplit and on ns-3, alternately: peers.py PROGRAM BUILD_FOLDER PAGE [--write]"""
+"""Runs the same work on netsplit and on ns-3, alternately: peers_page.py PROGRAM BUILD_FOLDER PAGE [--write]"""
 
 import argparse
 import json
