@@ -35,7 +35,7 @@ class Gossip {
     if (++messages_ == most_messages_) ns3::Simulator::Stop();
   }
   std::int64_t below(std::int64_t end) {
-    return std::uniform_int_distribution<std::int64_t>(0, end - 1)(random_);
+    return static_cast<std::int64_t>(random_() % static_cast<std::uint64_t>(end));
   }
 
   std::mt19937_64 random_{1};
