@@ -159,7 +159,7 @@ class Folders(Case):
         feedback = {file.name: file.read_text() for file in (self.home / "in-marks/feedback").iterdir()}
         self.assertRegex(feedback["typo.result.json"], r"typo\.java:\d+: cannot find symbol, symbol: variable got")
         self.assertIn("needs your program my-raft", feedback["alone.result.json"])
-        self.assertRegex("".join(text for name, text in feedback.items() if name.startswith("broken")), r"MyRaft\.java:\d+: ")
+        self.assertRegex((self.home / "in-marks/marks.html").read_text(), r"MyRaft\.java:\d+: ")
 
     def test_one_late_student_and_an_empty_folder(self):
         self.write({"in.zip": zipped({"ana/" + name: text for name, text in SPLIT.items()})})

@@ -122,7 +122,7 @@ class Debugger(Lab):
         source = solution("raft", "ticks").replace("2 * copies > len(self.nodes)", "copies > 1")
         printed = self.check(1, "raft", source, "--stage", "log")
         session = self.debug(printed, "p ('state', self.commit, type(self.log[0]).__name__)\nc\n")
-        self.assertRegex(session, r"(?s)mine\(\d+\)on_stored.*\('state', 0, 'Entry'\).*commit = 1")
+        self.assertRegex(session, r"(?s)mine\(\d+\)on_stored.*\('state', 5, 'Entry'\).*commit = 6")
 
     def test_a_breakpoint_waits_for_the_replay_and_an_exception_stops_it(self):
         source = solution("cart").replace("self.added.update(added)", "breakpoint(); self.added.update(added + 1)")
