@@ -195,6 +195,7 @@ TEST_CASE("no shipped protocol crashes under any fault", "[slow][sweep]") {
   Trials trials;
   for (const auto& file : tests::swept_scenarios())
     trials.run_all(file.string(), "", tests::sweeps_all() ? 3 : 1);
+  trials.run_all(tests::source_dir() + "/tests/data/shard-controller.json", "", 3);
   // Some protocols run only in variants.
   const auto is_new = [&](const auto& protocol) { return !trials.met.contains({protocol->name, "split"}); };
   for (const std::string& name : shipped_scenario_names()) {
