@@ -146,8 +146,11 @@ def primary_backup(rng: random.Random) -> System:
 
 def read_back(rng: random.Random) -> System:
     server = {"forwards-writes": True, "reads": "any", **pick(rng, replication=["async", "sync"])}
-    nodes = {"db": {"names": "a..c", "stack": [{"primary-replica": server}]}, "user": {"near": "b", "stack": ["read-back"]}}
+    # Only programs use the controller, so it has no family of its own.
+    user = {"near": "b", "stack": ["read-back", "shard-controller"]}
+    nodes = {"db": {"names": "a..c", "stack": [{"primary-replica": server}]}, "user": user}
     promises = {"answered": f"{ANSWERED} and user.written > 0", "streaming": "exactly 2 of db: streaming"}
+    promises["published"] = "user.published == 1"
     return System(nodes, [*"abc", "user"], promises, ["user.written", "user.stale", "b.applied"], ["register.latency"])
 
 
