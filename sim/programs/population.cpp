@@ -79,16 +79,20 @@ class ProgramPopulation final : public Population {
   UserText objection(const std::string& rule) const { return check_ ? check_->objection(rule) : UserText{}; }
   const Payloads& payloads() const { return payloads_; }
 
+  /// Returns null if the layer is not a program.
+  static const ProgramPopulation* at(const Stacks& stacks, LayerId layer) {
+    return dynamic_cast<const ProgramPopulation*>(&stacks.population(layer));
+  }
+
  private:
   /// The first program of a run keeps the payloads of all.
-  static Payloads& shared_payloads(Stacks& stacks) {
-    for (LayerId layer{0};; ++layer.value)
-      if (dynamic_cast<const ProgramPopulation*>(&std::as_const(stacks).population(layer)) != nullptr)
-        return dynamic_cast<ProgramPopulation&>(stacks.population(layer)).payloads_;
+  Payloads& shared_payloads(Stacks& stacks) {
+    while (at(stacks, payloads_layer_) == nullptr) ++payloads_layer_.value;
+    return dynamic_cast<ProgramPopulation&>(stacks.population(payloads_layer_)).payloads_;
   }
 
   /// False if the effect is not for the layer below or above.
-  bool add_stack_effect(const Line& effect, const Call& call, const Frame& frame) const {
+  bool add_stack_effect(const Line& effect, const Call& call, const Frame& frame) {
     return (declared_->is_state_machine &&
             add_state_machine_effect(effect, call, frame, shared_payloads(*frame.stacks))) ||
            (declared_->leading && add_replicated_log_effect(effect, frame, shared_payloads(*frame.stacks)));
@@ -99,7 +103,7 @@ class ProgramPopulation final : public Population {
     const Stacks& stacks = *frame.stacks;
     for (LayerId layer{0}; layer.index() < stacks.size(); ++layer.value)
       if (std::ranges::count(stacks.wiring(layer).uses, frame.layer, &Route::layer) > 0 &&
-          dynamic_cast<const ProgramPopulation*>(&stacks.population(layer)) == nullptr)
+          at(stacks, layer) == nullptr)
         reject(kShippedAbove, shown(stacks.wiring(layer).name));
   }
 
@@ -249,6 +253,8 @@ class ProgramPopulation final : public Population {
   std::vector<ProgramNode> nodes_;
   std::optional<CheckRun> check_;
   Payloads payloads_;
+  /// No layer before this one is a program.
+  LayerId payloads_layer_{0};
   /// Filled at its first use, and then shared with copies.
   std::shared_ptr<std::map<std::string, NodeId>> by_name_;
 };
@@ -257,14 +263,14 @@ class ProgramPopulation final : public Population {
 
 UserText objection_of_check(const Stacks& stacks, const std::string& rule) {
   for (LayerId layer{0}; layer.index() < stacks.size(); ++layer.value)
-    if (const auto* const population = dynamic_cast<const ProgramPopulation*>(&stacks.population(layer)))
+    if (const auto* const population = ProgramPopulation::at(stacks, layer))
       if (UserText objection = population->objection(rule); !objection.empty()) return objection;
   return {};
 }
 
 const Payloads* payloads_of(const Stacks& stacks) {
   for (LayerId layer{0}; layer.index() < stacks.size(); ++layer.value)
-    if (const auto* const population = dynamic_cast<const ProgramPopulation*>(&stacks.population(layer)))
+    if (const auto* const population = ProgramPopulation::at(stacks, layer))
       return &population->payloads();
   return nullptr;
 }
