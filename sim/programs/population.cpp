@@ -270,8 +270,7 @@ UserText objection_of_check(const Stacks& stacks, const std::string& rule) {
 
 const Payloads* payloads_of(const Stacks& stacks) {
   for (LayerId layer{0}; layer.index() < stacks.size(); ++layer.value)
-    if (const auto* const population = ProgramPopulation::at(stacks, layer))
-      return &population->payloads();
+    if (const auto* const population = ProgramPopulation::at(stacks, layer)) return &population->payloads();
   return nullptr;
 }
 

@@ -52,11 +52,11 @@ std::size_t words_for(std::size_t members) { return (members + 63) / 64; }
 }  // namespace
 
 Gossip::Gossip(Members members, Reachability reachability, VectorClock version, Tombstones tombstones)
-    : members_(std::move(members)),
+    : members_(Shared<Members>(std::move(members))),
       reachability_(std::move(reachability)),
       version_(std::move(version)),
       tombstones_(std::move(tombstones)),
-      seen_(words_for(members_->size()), 0) {}
+      seen_(words_for(this->members().size()), 0) {}
 
 bool Gossip::has_tombstone(const UniqueAddress& id) const { return has(*tombstones_, id); }
 
@@ -118,9 +118,13 @@ void Gossip::keep_seen(const AddressSet& seen) {
 
 Gossip Gossip::changed_by(const UniqueAddress& self) const {
   Gossip changed = *this;
-  changed.version_.edit().increment(self);
-  changed.keep_seen({self});
+  changed.stamp(self);
   return changed;
+}
+
+void Gossip::stamp(const UniqueAddress& self) {
+  version_.edit().increment(self);
+  keep_seen({self});
 }
 
 Gossip Gossip::with_seen(const UniqueAddress& id) const {
@@ -135,7 +139,7 @@ Gossip Gossip::with_seen(const UniqueAddress& id) const {
 
 Gossip Gossip::with_seen_of(const Gossip& other) const {
   Gossip seen = *this;
-  if (members_.is(other.members_) || members() == other.members()) {
+  if (members_ == other.members_) {
     for (std::size_t w = 0; w < seen_.size(); ++w) seen.seen_[w] |= other.seen_[w];
     if (seen.seen_ != seen_) seen.seen_digest_.reset();
   } else {
@@ -153,14 +157,14 @@ Gossip Gossip::seen_by_nobody() const {
 Gossip Gossip::with_member(const Member& member) const {
   Gossip changed = *this;
   const AddressSet seen = this->seen();
-  put(changed.members_.edit(), member);
+  put(changed.members_.edit().edit(), member);
   changed.keep_seen(seen);
   return changed;
 }
 
 Gossip Gossip::with_updates(const Members& updates) const {
   Gossip changed = *this;
-  Members& members = changed.members_.edit();
+  Members& members = changed.members_.edit().edit();
   for (const Member& update : updates) {
     Member* member = find(members, update.id);
     INVARIANT(member != nullptr, "an update of somebody who is no member");
@@ -177,21 +181,30 @@ Gossip Gossip::with_reachability(Reachability reachability) const {
   return changed;
 }
 
-Gossip Gossip::with_down(const UniqueAddress& id) const {
-  Gossip changed = *this;
-  Member* member = find(changed.members_.edit(), id);
+void Gossip::set_down(const UniqueAddress& id) {
+  Member* member = find(members_.edit().edit(), id);
   INVARIANT(member != nullptr, "downing somebody who is no member");
   member->status = MemberStatus::down;
   const std::size_t position = position_of(id);
-  changed.seen_digest_.reset();
-  changed.seen_[position / 64] &= ~(std::uint64_t{1} << position % 64);
+  seen_digest_.reset();
+  seen_[position / 64] &= ~(std::uint64_t{1} << position % 64);
+}
+
+Gossip Gossip::with_down(const UniqueAddress& id) const {
+  Gossip changed = *this;
+  changed.set_down(id);
   return changed;
+}
+
+void Gossip::down_by(const UniqueAddress& self, const UniqueAddress& id) {
+  set_down(id);
+  stamp(self);
 }
 
 Gossip Gossip::without(const UniqueAddress& id, std::int64_t at_ms) const {
   Gossip changed = *this;
   const AddressSet seen = this->seen();
-  erase(changed.members_.edit(), id);
+  erase(changed.members_.edit().edit(), id);
   changed.reachability_.edit().remove({id});
   changed.version_.edit().prune(id);
   bury(changed.tombstones_.edit(), {id, at_ms});
@@ -217,10 +230,16 @@ Gossip Gossip::merged(const Gossip& other) const {
   VectorClock version = *version_;
   version.merge(*other.version_);
   for (const Tombstone& t : tombstones) version.prune(t.node);
-  Members members = merged_members(this->members(), other.members(), tombstones);
-  Reachability reachability = *reachability_;
-  reachability.merge(ids_of(members), other.reachability());
-  return {std::move(members), std::move(reachability), std::move(version), std::move(tombstones)};
+  Gossip both = *this;
+  both.members_ = Shared<Shared<Members>>(
+      members_->is(*other.members_) ? *members_
+                                    : Shared(merged_members(members(), other.members(), tombstones)));
+  both.reachability_.edit().merge(ids_of(both.members()), other.reachability());
+  // The copy has no spare capacity.
+  both.version_ = Shared(version);
+  both.tombstones_ = Shared(std::move(tombstones));
+  both.keep_seen({});
+  return both;
 }
 
 }  // namespace netsplit

@@ -29,7 +29,7 @@ class Gossip {
   /// Nobody has seen it.
   Gossip(Members members, Reachability reachability, VectorClock version, std::vector<Tombstone> tombstones);
 
-  const Members& members() const { return *members_; }
+  const Members& members() const { return **members_; }
   const Reachability& reachability() const { return *reachability_; }
   const VectorClock& version() const { return *version_; }
   const Shared<VectorClock>& shared_version() const { return version_; }
@@ -71,12 +71,17 @@ class Gossip {
   /// member that only one of them has, and that is down or exiting there, has been removed. Nobody has seen
   /// the result.
   Gossip merged(const Gossip& other) const;
+  /// Applies with_down() and changed_by() in place. It copies only the parts that another gossip shares.
+  void down_by(const UniqueAddress& self, const UniqueAddress& id);
 
  private:
+  void set_down(const UniqueAddress& id);
+  void stamp(const UniqueAddress& self);
   void keep_seen(const AddressSet& seen);
   std::size_t position_of(const UniqueAddress& id) const;
 
-  Shared<Members> members_;
+  /// shares_members() compares the outer value. A merge makes a new one, but may keep the inner list.
+  Shared<Shared<Members>> members_;
   Shared<Reachability> reachability_;
   Shared<VectorClock> version_;
   Shared<std::vector<Tombstone>> tombstones_;

@@ -172,9 +172,13 @@ void ClusterMembership::down(Ctx& ctx, const Member& member) {
   if (member.status == MemberStatus::down) return;
   const UniqueAddress id = member.id;
   const std::uint32_t former = is_former(member) ? 1 : 0;
-  update(state_.gossip.with_down(id));
   ctx.mark(Downed{id.node, former});
-  publish(ctx);
+  if (can_down_in_place(id)) {
+    down_in_place(ctx, id);
+  } else {
+    update(state_.gossip.with_down(id));
+    publish(ctx);
+  }
   if (id == state_.self) return gossip_to_some(ctx, kLastGossips);
   // It may still hear it, and shut down.
   if (!remoting_ || !contains(unreachable_, id.node)) return gossip_to(ctx, id);

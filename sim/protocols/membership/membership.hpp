@@ -284,6 +284,9 @@ struct ClusterMembership : Membership, ClusterView {
   void update(Gossip gossip);
   /// Tells the layers above and below what is different from the last time.
   void publish(Ctx& ctx);
+  bool can_down_in_place(const UniqueAddress& id) const;
+  void down_in_place(Ctx& ctx, const UniqueAddress& id);
+  void reap_former_suspects(Ctx& ctx);
   void tell_member_events(Ctx& ctx, const Members& before);
   void tell_reachability(Ctx& ctx);
   void tell(Ctx& ctx, const Member& member, MemberChange change);

@@ -42,7 +42,7 @@ inline constexpr std::size_t kMemberBytes = 24, kRecordBytes = 12, kCountBytes =
                              kHeaderBytes = 48;
 inline std::size_t wire_bytes_of(const Gossip& gossip) {
   return kHeaderBytes + gossip.members().size() * kMemberBytes +
-         gossip.reachability().records().size() * kRecordBytes + gossip.version().size() * kCountBytes +
+         gossip.reachability().record_count() * kRecordBytes + gossip.version().size() * kCountBytes +
          gossip.tombstones().size() * kTombstoneBytes + gossip.members().size() / 8;
 }
 

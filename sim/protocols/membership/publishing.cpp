@@ -96,10 +96,33 @@ void ClusterMembership::publish(Ctx& ctx) {
   const NodeId leads = leader == kNoLeader ? kNobody : leader.node;
   if (std::exchange(leader_, leads) != leads) ctx.indicate(LeaderChanged{leads});
   choose_watched(ctx);
-  // A detector that chooses by itself may suspect a member from before.
-  if (!same_members &&
-      (!ctx.use<FailureDetector>()->suspected().empty() || !lives_that_are_over(ctx).empty()))
-    reap(ctx);
+  if (!same_members) reap_former_suspects(ctx);
+}
+
+/// A detector that chooses by itself may suspect a member from before.
+void ClusterMembership::reap_former_suspects(Ctx& ctx) {
+  if (!ctx.use<FailureDetector>()->suspected().empty() || !lives_that_are_over(ctx).empty()) reap(ctx);
+}
+
+/// Downing an unreachable member changes neither the leader nor the reachability.
+bool ClusterMembership::can_down_in_place(const UniqueAddress& id) const {
+  return !exiting_ && contains(published_unreachable_, id) && heartbeats_.has(id) &&
+         state_.gossip.shares_members(published_) && state_.gossip.shares_reachability(published_);
+}
+
+/// Has the effects of update() and publish(), but copies and compares no list of members. In an unstable
+/// cluster, every member downs each member of the other side.
+void ClusterMembership::down_in_place(Ctx& ctx, const UniqueAddress& id) {
+  published_ = {};
+  state_.gossip.down_by(state_.self, id);
+  published_ = state_.gossip;
+  ++stamp_;
+  erase(up_members_, id.node);
+  if (id.node == oldest_ || !former_lives_.empty()) refresh_lists();
+  tell(ctx, *published_.member(id), MemberChange::downed);
+  update_pod(ctx);
+  choose_watched(ctx);
+  reap_former_suspects(ctx);
 }
 
 /// First those that are gone, then all others by address.
@@ -206,6 +229,10 @@ AddressSet ClusterMembership::lives_that_are_over(Ctx& ctx) const {
 void ClusterMembership::reap(Ctx& ctx) {
   if (!is_in() || is_alone()) return;
   const NodeSet suspected = ctx.use<FailureDetector>()->suspected();
+  // Usually it has reported exactly its suspects, and the copy below is not needed.
+  if (former_lives_.empty() &&
+      nodes_of(state_.gossip.reachability().unreachable_from(state_.self)) == suspected)
+    return;
   Reachability reachability = state_.gossip.reachability();
   for (const NodeId node : suspected) {
     const Member* m = member_at(node);

@@ -6,8 +6,10 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <span>
 #include <vector>
 
+#include "sim/base/shared.hpp"
 #include "sim/protocols/membership/member.hpp"
 
 namespace netsplit {
@@ -16,6 +18,7 @@ namespace netsplit {
 enum class ReachabilityStatus : std::uint8_t { reachable, unreachable, terminated };
 
 /// A value. Costs are in the number of records: an observer has at most one for each node that it watches.
+/// Copies and merged values share each observer's records, because a cut holds thousands of gossip messages.
 class Reachability {
  public:
   struct Record {
@@ -62,7 +65,8 @@ class Reachability {
   bool is_reachable(const UniqueAddress& subject) const {
     return status(subject) == ReachabilityStatus::reachable;
   }
-  bool all_reachable() const { return records_.empty(); }
+  bool all_reachable() const { return record_count_ == 0; }
+  std::size_t record_count() const { return record_count_; }
   /// Subjects that some observer calls unreachable, and none terminated.
   AddressSet unreachable() const;
   /// Counted once for all copies of a value.
@@ -76,19 +80,42 @@ class Reachability {
 
   /// 0 for an observer that has never said anything.
   std::uint64_t version(const UniqueAddress& observer) const;
-  /// By observer, then by subject.
-  const std::vector<Record>& records() const { return records_; }
+  /// By observer, then by subject. The first call after a change copies all records.
+  const std::vector<Record>& records() const { return table().records; }
   /// By observer.
-  const std::vector<Version>& versions() const { return versions_; }
-  friend bool operator==(const Reachability& a, const Reachability& b) {
-    return a.records_ == b.records_ && a.versions_ == b.versions_;
-  }
+  const std::vector<Version>& versions() const { return table().versions; }
+  friend bool operator==(const Reachability& a, const Reachability& b) { return a.accounts_ == b.accounts_; }
 
  private:
-  std::vector<Record> records_;
-  std::vector<Version> versions_;
-  /// Null: not counted since the last change.
-  mutable std::shared_ptr<const AddressSet> unreachable_;
+  /// The records of one observer, by subject.
+  struct Account {
+    UniqueAddress observer;
+    std::uint64_t version = 0;
+    std::vector<Record> rows{};
+    friend bool operator==(const Account&, const Account&) = default;
+  };
+  struct Subjects {
+    AddressSet not_reachable, terminated;
+  };
+  struct Table {
+    std::vector<Record> records;
+    std::vector<Version> versions;
+  };
+
+  /// Null if the observer has none.
+  const Account* account_of(const UniqueAddress& observer) const;
+  std::span<const Record> rows_of(const UniqueAddress& observer) const;
+  const Subjects& subjects() const;
+  const Table& table() const;
+  /// Restores the invariants of the members below.
+  void end_change();
+
+  /// By observer. Each has a version or a record.
+  std::vector<Shared<Account>> accounts_;
+  std::size_t record_count_ = 0;
+  /// Null until the first use after a change.
+  mutable std::shared_ptr<const Subjects> subjects_;
+  mutable std::shared_ptr<const Table> table_;
 };
 
 }  // namespace netsplit

@@ -1,6 +1,7 @@
 #include "sim/protocols/split_brain/split_brain.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "sim/base/display.hpp"
@@ -95,13 +96,16 @@ EventId first_said(const Reachability& reachability, const UniqueAddress& id) {
   return first;
 }
 
-/// The event in which `observer` reported the member as unreachable, or else first_said().
-EventId said_by(const Reachability& reachability, const UniqueAddress& id, const UniqueAddress& observer) {
-  for (const Reachability::Record& r : reachability.records())
-    if (r.subject == id && r.observer == observer && r.status != ReachabilityStatus::reachable &&
-        r.cause != kNoEvent)
-      return r.cause;
-  return first_said(reachability, id);
+/// Returns for each subject the event in which `observer` reported it as unreachable, or else first_said().
+std::map<UniqueAddress, EventId> said_by(const Reachability& reachability, const UniqueAddress& observer) {
+  std::map<UniqueAddress, EventId> own, first;
+  for (const Reachability::Record& r : reachability.records()) {
+    if (r.status == ReachabilityStatus::reachable || r.cause == kNoEvent) continue;
+    EventId& known = (r.observer == observer ? own : first).try_emplace(r.subject, r.cause).first->second;
+    known = std::min(known, r.cause);
+  }
+  own.merge(first);
+  return own;
 }
 
 /// The oldest open report keeps the cluster unstable, and only its observer can withdraw it. Returns the
@@ -337,9 +341,9 @@ void SplitBrain::decide_down(Ctx& ctx, const ResolverAction& action) {
     if (is_unstable || causes.empty()) causes.push_back(change.event);
   causes.insert(takes_others ? causes.begin() : causes.end(), action.causes.begin(), action.causes.end());
   const MembershipState& state = ctx.use<const ClusterView>()->state();
+  const auto reports = said_by(state.gossip.reachability(), state.self);
   for (const UniqueAddress& id : unreachable)
-    if (const EventId said = said_by(state.gossip.reachability(), id, state.self); said != kNoEvent)
-      causes.push_back(said);
+    if (const auto said = reports.find(id); said != reports.end()) causes.push_back(said->second);
   if (is_unstable)
     for (const EventId report : reports_of_first_observer(state.gossip.reachability()))
       causes.push_back(report);
