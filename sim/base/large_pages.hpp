@@ -20,7 +20,7 @@ struct LargePages {
   LargePages(const LargePages<U>&) {}
 
   T* allocate(std::size_t count) {
-    const std::size_t bytes = count * sizeof(T);
+    const std::size_t bytes = room_for(count);
     void* const room = ::operator new(bytes, alignment(bytes));
 #ifdef __linux__
     // A wish: where it is refused the pages are small. What is left at the end has small ones anyway.
@@ -28,13 +28,18 @@ struct LargePages {
 #endif
     return static_cast<T*>(room);
   }
-  void deallocate(T* room, std::size_t count) { ::operator delete(room, alignment(count * sizeof(T))); }
+  void deallocate(T* room, std::size_t count) { ::operator delete(room, alignment(room_for(count))); }
 
   friend bool operator==(const LargePages&, const LargePages&) { return true; }
 
  private:
   /// Unit: bytes.
   static constexpr std::size_t kPage = std::size_t{1} << 21;
+  /// Rounds up to whole pages if the last one would be more than a third full.
+  static constexpr std::size_t room_for(std::size_t count) {
+    const std::size_t bytes = count * sizeof(T), rest = bytes % kPage;
+    return rest > kPage / 3 ? bytes - rest + kPage : bytes;
+  }
   static constexpr std::align_val_t alignment(std::size_t bytes) {
     return std::align_val_t{bytes < kPage ? alignof(T) : kPage};
   }

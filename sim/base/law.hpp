@@ -107,7 +107,7 @@ constexpr Duration clamp_draw(Duration d) {
 }
 
 /// low + unit * (high - low), rounded to the nearest nanosecond. Requires valid bounds.
-inline Duration draw_uniform(const Uniform& law, double unit) {
+[[gnu::always_inline]] inline Duration draw_uniform(const Uniform& law, double unit) {
   const auto span = static_cast<double>((law.high - law.low).count());
   const Duration d = law.low + Duration{static_cast<std::int64_t>(span * unit + 0.5)};
   return d > law.high ? law.high : d;
@@ -117,7 +117,7 @@ inline Duration draw_uniform(const Uniform& law, double unit) {
 /// One duration from one uniform number in (0, 1]. Requires a valid law. Never decreases as `unit` grows,
 /// except that two units closer than about 2^-48 may come out 1 ns the other way round. Never negative,
 /// never above kLongestDraw. An unbounded law takes a unit of 1 for the largest below it.
-inline Duration draw(const Law& law, double unit) {
+[[gnu::always_inline]] inline Duration draw(const Law& law, double unit) {
   if (const auto* constant = std::get_if<Constant>(&law)) return detail::clamp_draw(constant->value);
   if (const auto* uniform = std::get_if<Uniform>(&law)) return detail::draw_uniform(*uniform, unit);
   return detail::draw_curved(law, unit);

@@ -51,6 +51,12 @@ std::vector<NameRun> fixed_width(std::string_view stem, std::size_t width, std::
   return runs;
 }
 
+/// Whether the names differ only in their last digit, and by one.
+bool has_next_digit(std::string_view name, std::string_view next) {
+  return name.size() == next.size() && is_digit(next.back()) && next.back() == name.back() + 1 &&
+         std::equal(name.begin(), name.end() - 1, next.begin());
+}
+
 /// How many names the runs have together.
 std::uint64_t count_of(const std::vector<NameRun>& runs) {
   std::uint64_t count = 0;
@@ -77,7 +83,8 @@ bool is_reserved(std::string_view word) {
   constexpr std::array<std::string_view, 18> kWords = {"all",   "and",  "any",  "at",   "but",  "exactly",
                                                        "false", "in",   "its",  "none", "not",  "of",
                                                        "or",    "rest", "role", "some", "true", "zone"};
-  return std::find(kWords.begin(), kWords.end(), word) != kWords.end();
+  return !word.empty() && !is_digit(word.back()) &&
+         std::find(kWords.begin(), kWords.end(), word) != kWords.end();
 }
 
 NameKey NameKey::of(std::string_view name) {
@@ -91,7 +98,7 @@ NameKey NameKey::of(std::string_view name) {
 }
 
 std::string NameKey::name(std::uint64_t steps) const {
-  if (numbered) return fmt::format("{}{}", stem, last + steps);
+  if (numbered) return stem + fmt::format_int(last + steps).c_str();
   return last == 0 ? stem : stem + static_cast<char>(last + steps);
 }
 
@@ -154,6 +161,23 @@ bool NodeNames::add(std::string_view name) {
   }
   runs_.emplace(key, Run{1, node});
   return true;
+}
+
+const std::string* NodeNames::add_all(const std::vector<std::string>& names) {
+  const std::string* taken = nullptr;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    if (!add(names[i])) {
+      if (taken == nullptr) taken = &names[i];
+      continue;
+    }
+    const NameKey key = NameKey::of(names[i]);
+    const auto later = runs_.upper_bound(key);
+    if (!key.numbered || (later != runs_.end() && later->first.stem == key.stem)) continue;
+    // The name ends its run, and no later name with its stem is taken.
+    Run& run = std::prev(later)->second;
+    for (; i + 1 < names.size() && has_next_digit(names[i], names[i + 1]); ++i, ++size_) ++run.count;
+  }
+  return taken;
 }
 
 NodeNames::Runs::const_iterator NodeNames::run_for(const NameKey& key) const {

@@ -76,6 +76,8 @@ class NodeNames {
  public:
   /// Names the next node, numbered from 0. False if the name is taken: the node then has none.
   bool add(std::string_view name);
+  /// Calls add() for each name, but is faster for n1, n2, n3 … Returns the first name that is taken, or null.
+  const std::string* add_all(const std::vector<std::string>& names);
   // Sets of nodes. Those of one name are united; they come in ascending order.
   void add_group(std::string_view name, NodeRange nodes) { add_to(groups_, name, nodes); }
   void add_zone(std::string_view name, NodeRange nodes) { add_to(zones_, name, nodes); }

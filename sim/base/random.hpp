@@ -26,7 +26,7 @@ constexpr std::uint64_t combine(std::uint64_t a, std::uint64_t b) {
 template <class Engine>
 struct DrawsFrom {
   /// Uniform in (0, 1]: a multiple of 2^-53, never 0. Takes one draw.
-  constexpr double unit() {
+  [[gnu::always_inline]] constexpr double unit() {
     return static_cast<double>(static_cast<std::int64_t>((engine().next() >> 11) + 1)) * 0x1p-53;
   }
 
@@ -83,7 +83,7 @@ constexpr Stream stream_for(std::uint64_t seed, std::string_view protocol_name, 
 class Draws : public DrawsFrom<Draws> {
  public:
   constexpr explicit Draws(std::uint64_t key) : state_(key) {}
-  constexpr std::uint64_t next() {
+  [[gnu::always_inline]] constexpr std::uint64_t next() {
     state_ += 0x9e3779b97f4a7c15ULL;
     return mix64(state_);
   }

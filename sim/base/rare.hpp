@@ -22,6 +22,9 @@ class Rare {
   /// Null until it is made.
   const T* get() const { return value_.get(); }
   T* get() { return value_.get(); }
+  /// These require that it is made.
+  const T* operator->() const { return value_.get(); }
+  T* operator->() { return value_.get(); }
   /// Makes it if it is not there.
   T& make() {
     if (!value_) value_ = std::make_unique<T>();

@@ -1,6 +1,7 @@
 #include "sim/engine/event_queue.hpp"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace netsplit {
@@ -14,7 +15,13 @@ EventQueue::EventQueue(const EventQueue& other)
       late_(other.late_),
       base_(other.base_),
       levels_(other.levels_),
-      occupied_(other.occupied_) {
+      occupied_(other.occupied_),
+      sort_most_(other.sort_most_),
+      inbox_size_(other.inbox_size_),
+      inbox_(other.inbox_) {
+  std::size_t chains = other.run_ == kNone ? 0 : 2;
+  for (const std::uint64_t places : occupied_) chains += static_cast<std::size_t>(std::popcount(places));
+  chunks_.reserve((size_ - late_.size()) / kChunkEvents + chains);
   const bool tick_is_open = other.run_ != kNone && open_last_ == kNothingOpen;
   if (other.run_ != kNone && !tick_is_open) run_ = copy_chain(other, other.run_, nullptr);
   if (levels_ == 0) {
@@ -55,9 +62,11 @@ SimTime EventQueue::next_time() const {
   if (run_ != kNone) next = chunks_[run_].events[run_at_].time;
   if (!late_.empty()) next = std::min(next, late_.least_time());
   if (next != kForever || size_ == 0) return next;
+  for (std::uint32_t i = 0; i < inbox_size_; ++i) next = std::min(next, inbox_[i].time);
+  if (levels_ == 0) return next;
   const auto level = static_cast<unsigned>(std::countr_zero(levels_));
   const auto place = static_cast<unsigned>(std::countr_zero(occupied_[level]));
-  return SimTime{Duration{slot(level, place).least}};
+  return std::min(next, SimTime{Duration{slot(level, place).least}});
 }
 
 void EventQueue::advance_to(SimTime time) {
@@ -74,13 +83,14 @@ std::uint32_t EventQueue::allocate() {
   }
   const std::uint32_t chunk = free_;
   free_ = chunks_[chunk].next;
+  fetch_chunk(free_);
   chunks_[chunk].next = kNone;
   chunks_[chunk].count = 0;
   return chunk;
 }
 
 /// Gives the slot another chunk, and takes the time of the event that will be its first.
-EventQueue::Chunk& EventQueue::extend(unsigned level, unsigned place, std::int64_t time) {
+void EventQueue::extend(unsigned level, unsigned place, std::int64_t time) {
   const std::uint32_t fresh = allocate();
   Slot& home = slot(level, place);
   if (home.tail == kNone) {
@@ -89,10 +99,8 @@ EventQueue::Chunk& EventQueue::extend(unsigned level, unsigned place, std::int64
   } else {
     chunks_[home.tail].next = fresh;
     home.tail = fresh;
-    home.spread |= static_cast<std::uint64_t>(time ^ home.least);
-    home.least = std::min(home.least, time);
   }
-  return chunks_[fresh];
+  home.filled = 0;
 }
 
 void EventQueue::occupy(unsigned level, unsigned place) {
@@ -119,6 +127,7 @@ void EventQueue::shorten_tick() {
 /// that both are empty.
 bool EventQueue::open(SimTime limit) {
   if (size_ == 0) return false;
+  empty_inbox();
   const SimTime next = next_time();
   if (next > limit) return false;
   if (size_ <= kHeapAgain) {
@@ -154,6 +163,32 @@ void EventQueue::fetch_chunk(std::uint32_t chunk) const {
   for (std::size_t line = 0; line < sizeof(Chunk); line += alignof(Chunk)) __builtin_prefetch(bytes + line);
 }
 
+/// Copies the slot's events into `sorted_`, ordered by the highest bits in which their times differ. Equal
+/// bits keep their order. Returns false if too many events share these bits.
+bool EventQueue::sort_roughly(const Slot& slot, std::uint32_t count) {
+  constexpr std::uint16_t kBucketMost = 64;
+  const auto bits = static_cast<unsigned>(std::bit_width(slot.spread));
+  // With two to four buckets for each event, few events share one.
+  const unsigned bucket_bits = std::min(bits, static_cast<unsigned>(std::bit_width(count)) + 1);
+  buckets_.assign(std::size_t{1} << bucket_bits, 0);
+  const auto bucket = [all = buckets_.data(), shift = bits - bucket_bits,
+                       mask = buckets_.size() - 1](const Event& e) -> std::uint16_t& {
+    return all[static_cast<std::size_t>(ns(e.time) >> shift) & mask];
+  };
+  for (std::uint32_t c = slot.head; c != kNone; c = chunks_[c].next)
+    for (const Event& event : std::span(chunks_[c].events.data(), chunks_[c].count))
+      if (++bucket(event) > kBucketMost) return false;
+  std::uint16_t earlier = 0;
+#pragma GCC unroll 8
+  for (std::uint16_t& first : buckets_)
+    earlier = static_cast<std::uint16_t>(earlier + std::exchange(first, earlier));
+  Event* const sorted = sorted_.data();
+  for (std::uint32_t c = slot.head; c != kNone; c = chunks_[c].next)
+    for (const Event& event : std::span(chunks_[c].events.data(), chunks_[c].count))
+      sorted[bucket(event)++] = event;
+  return true;
+}
+
 /// Puts the events of a slot in order: by time alone, and stable, because events of equal time arrived in
 /// the order of their sequence. False, and nothing changes, if they are too many or lie too unevenly for that
 /// to be cheaper than dealing them out.
@@ -161,43 +196,19 @@ bool EventQueue::sort_chain(const Slot& slot) {
   std::uint32_t count = 0;
   for (std::uint32_t c = slot.head; c != kNone; c = chunks_[c].next) {
     fetch_chunk(c);
-    if ((count += chunks_[c].count) > kSortMost) return false;
+    if ((count += chunks_[c].count) > sort_most_) return false;
   }
 
-  // Raw room, as each place is written before it is read: first values for all would cost more than the
-  // order.
-  alignas(Event) std::array<std::byte, kSortMost * sizeof(Event)> room;
-  Event* const sorted = reinterpret_cast<Event*>(room.data());
-  const auto insert = [sorted](std::uint32_t at, std::uint32_t first, const Event& event) {
-    for (; at > first && event.time < sorted[at - 1].time; --at) sorted[at] = sorted[at - 1];
-    sorted[at] = event;
-  };
-  if (slot.head == slot.tail) {
-    for (std::uint32_t i = 0; i < count; ++i) insert(i, 0, chunks_[slot.head].events[i]);
-  } else {
-    // Buckets by the highest bits in which the times differ, then insertion within each.
-    constexpr unsigned kBucketBits = 8;
-    constexpr std::uint16_t kBucketMost = 64;
-    const unsigned bits = 64U - static_cast<unsigned>(std::countl_zero(slot.spread));
-    const unsigned shift = bits > kBucketBits ? bits - kBucketBits : 0;
-    const auto bucket = [shift](const Event& e) {
-      return static_cast<std::size_t>(ns(e.time) >> shift) & ((std::size_t{1} << kBucketBits) - 1);
-    };
-    std::array<std::uint16_t, std::size_t{1} << kBucketBits> first{};
-    for (std::uint32_t c = slot.head; c != kNone; c = chunks_[c].next)
-      for (std::uint32_t i = 0; i < chunks_[c].count; ++i) ++first[bucket(chunks_[c].events[i])];
-    std::uint16_t before = 0;
-    for (std::uint16_t& f : first) {
-      if (f > kBucketMost) return false;
-      before = static_cast<std::uint16_t>(before + std::exchange(f, before));
-    }
-    std::array<std::uint16_t, std::size_t{1} << kBucketBits> next = first;
-    for (std::uint32_t c = slot.head; c != kNone; c = chunks_[c].next) {
-      for (std::uint32_t i = 0; i < chunks_[c].count; ++i) {
-        const std::size_t b = bucket(chunks_[c].events[i]);
-        insert(next[b]++, first[b], chunks_[c].events[i]);
-      }
-    }
+  if (sorted_.size() < count) sorted_.resize(count);
+  Event* const sorted = sorted_.data();
+  if (slot.head == slot.tail) std::copy_n(chunks_[slot.head].events.data(), count, sorted);
+  else if (!sort_roughly(slot, count)) return false;
+  for (Event* next = sorted + 1; next != sorted + count; ++next) {
+    if (next->time >= next[-1].time) continue;
+    const Event event = *next;
+    Event* at = next;
+    for (; at != sorted && event.time < at[-1].time; --at) *at = at[-1];
+    *at = event;
   }
   const Event* from = sorted;
   for (std::uint32_t c = slot.head; c != kNone; from += chunks_[c].count, c = chunks_[c].next)
@@ -205,17 +216,25 @@ bool EventQueue::sort_chain(const Slot& slot) {
   return true;
 }
 
+/// Finds all slots first, so that the processor overlaps this work. Requires at most kChunkEvents events.
+void EventQueue::place_batch(std::span<const Event> events) {
+  std::array<std::uint16_t, kChunkEvents> homes{};
+  for (std::size_t i = 0; i < events.size(); ++i) homes[i] = static_cast<std::uint16_t>(home_of(events[i]));
+  for (std::size_t i = 0; i < events.size(); ++i) place(events[i], homes[i]);
+}
+
+void EventQueue::empty_inbox() { place_batch({inbox_.data(), std::exchange(inbox_size_, 0)}); }
+
 /// Places the events of a chain anew, in order, beginning with number `at` of the first chunk.
 void EventQueue::place_all(std::uint32_t chunk, std::uint32_t at) {
   while (chunk != kNone) {
     fetch_chunk(chunks_[chunk].next);
-    for (; at < chunks_[chunk].count; ++at) {
-      const Event event = chunks_[chunk].events[at];  // a copy: placing it may move the pool
-      place(event);
-    }
-    const std::uint32_t next = chunks_[chunk].next;
-    release(chunk);
-    chunk = next;
+    // Each event can need a new chunk, and the pool must not move meanwhile.
+    if (chunks_.capacity() - chunks_.size() < kChunkEvents)
+      chunks_.reserve(2 * chunks_.size() + kChunkEvents);
+    const Chunk& from = chunks_[chunk];
+    place_batch(std::span(from.events).subspan(at, from.count - at));
+    release(std::exchange(chunk, from.next));
     at = 0;
   }
 }
@@ -240,14 +259,16 @@ void EventQueue::gather() {
 /// The open interval closes again: what is left in it goes to levels below the one it came from.
 void EventQueue::spill() {
   if (slots_.empty()) slots_.resize(kLevels * kSlots);
+  empty_inbox();
   base_ = now_;
   open_last_ = kNothingOpen;
   // The run first: it was pushed before all that is in the heap.
   if (run_ != kNone) {
+    sort_most_ = std::max(sort_most_ / 2, kSortLeast);
     place_all(run_, run_at_);
     run_ = kNone;
   }
-  for (const Event& event : late_.sort()) place(event);
+  for (const Event& event : late_.sort()) place(event, home_of(event));
   late_.clear();
 }
 

@@ -6,9 +6,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <span>
 #include <vector>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/large_pages.hpp"
 #include "sim/engine/event.hpp"
 #include "sim/engine/event_heap.hpp"
 
@@ -17,8 +19,8 @@ namespace netsplit {
 /// A hierarchical timing wheel (Varghese & Lauck, SOSP 1987) over integer nanoseconds, 64 slots a
 /// level. An event waits in the level of the highest base-64 digit in which its time differs from
 /// `base_`. When a slot becomes the earliest it is opened: one of a single tick is consumed as the
-/// FIFO it is, one of some hundred events is sorted, a fuller one is dealt out to lower levels. What is
-/// pushed into the open interval goes to a heap. While few events are pending the heap holds all.
+/// FIFO it is, one of up to some thousand events is sorted, a fuller one is dealt out to lower levels. What
+/// is pushed into the open interval goes to a heap. While few events are pending the heap holds all.
 ///
 /// `base_` never passes now(): a slot is opened only to remove its least event at once. So after
 /// pop() refused, anything from now() on may still be pushed.
@@ -42,7 +44,7 @@ class EventQueue {
   SimTime now() const { return SimTime{Duration{now_}}; }
 
   /// Requires now() <= event.time < kForever, and a sequence number greater than all pushed before.
-  void push(const Event& event) {
+  [[gnu::always_inline]] void push(const Event& event) {
     const std::int64_t time = ns(event.time);
     INVARIANT(time >= now_, "an event was scheduled before now");
     INVARIANT(event.time < kForever, "an event was scheduled for never");
@@ -51,17 +53,22 @@ class EventQueue {
     ++size_;
     if (time <= open_last_) {
       if (late_.size() < kHeapMost) [[likely]] {
-        late_.push(event);
+        // The heap gets a copy, so that the other paths keep the event in registers.
+        late_.push({event.time, event.word, event.node, event.data});
         return;
       }
       spill();
+    } else if (open_last_ != kNothingOpen) {
+      inbox_[inbox_size_] = event;
+      if (++inbox_size_ == kChunkEvents) empty_inbox();
+      return;
     }
-    place(event);
+    place(event, home_of(event));
   }
 
   /// Removes the least event into `out` and moves now() to its time. False, and nothing changes, if
   /// there is none at or before `limit`.
-  bool pop(SimTime limit, Event& out) {
+  [[gnu::always_inline]] bool pop(SimTime limit, Event& out) {
     late_.settle();
     for (;;) {
       if (run_ != kNone) {
@@ -110,9 +117,15 @@ class EventQueue {
   static constexpr unsigned kDigitBits = 6;
   static constexpr unsigned kSlots = 1U << kDigitBits;
   static constexpr unsigned kLevels = 11;  // 63 bits of time in digits of 6
+  static constexpr auto kLevelOfBit = [] {
+    std::array<std::uint8_t, 64> levels{};
+    for (unsigned bit = 0; bit < levels.size(); ++bit)
+      levels[bit] = static_cast<std::uint8_t>(bit / kDigitBits);
+    return levels;
+  }();
   static constexpr std::uint32_t kChunkEvents = kAheadMost;
-  /// A slot of at most so many events is sorted when it is opened.
-  static constexpr std::uint32_t kSortMost = 32 * kChunkEvents;
+  /// The bounds of `sort_most_`.
+  static constexpr std::uint32_t kSortLeast = 32 * kChunkEvents, kSortMost = 8192;
   /// Nothing is open, or a single tick whose later events join its FIFO.
   static constexpr std::int64_t kNothingOpen = -1;
   static constexpr std::int64_t kAlwaysOpen = std::numeric_limits<std::int64_t>::max();
@@ -136,6 +149,8 @@ class EventQueue {
     std::uint64_t spread = 0;
     std::uint32_t head = kNone;
     std::uint32_t tail = kNone;
+    /// The count of the tail, or kChunkEvents if there is none. Appending then reads no chunk.
+    std::uint32_t filled = kChunkEvents;
   };
 
   Slot& slot(unsigned level, unsigned digit) { return slots_[level * kSlots + digit]; }
@@ -144,21 +159,25 @@ class EventQueue {
     return static_cast<unsigned>(time >> (kDigitBits * level)) & (kSlots - 1);
   }
 
-  /// Appends to the slot that belongs to the event's time.
-  void place(const Event& event) {
+  /// Returns the position in `slots_` that belongs to the event's time.
+  [[gnu::always_inline]] unsigned home_of(const Event& event) const {
+    const auto difference = static_cast<std::uint64_t>(ns(event.time) ^ base_) | 1;
+    const unsigned level = kLevelOfBit[static_cast<unsigned>(63 - std::countl_zero(difference))];
+    return level * kSlots + digit(ns(event.time), level);
+  }
+
+  /// Appends to the slot at that position.
+  [[gnu::always_inline]] void place(const Event& event, unsigned position) {
     const std::int64_t time = ns(event.time);
-    const auto difference = static_cast<std::uint64_t>(time ^ base_) | 1;
-    const unsigned level = (63U - static_cast<unsigned>(std::countl_zero(difference))) / kDigitBits;
-    const unsigned place = digit(time, level);
-    Slot& home = slot(level, place);
-    Chunk* chunk;
-    if (home.tail != kNone && (chunk = &chunks_[home.tail])->count < kChunkEvents) [[likely]] {
-      home.spread |= static_cast<std::uint64_t>(time ^ home.least);
-      home.least = time < home.least ? time : home.least;
-    } else {
-      chunk = &extend(level, place, time);
-    }
-    chunk->events[chunk->count++] = event;
+    Slot& home = slots_[position];
+    if (home.filled == kChunkEvents) [[unlikely]]
+      extend(position / kSlots, position % kSlots, time);
+    const std::uint32_t at = home.filled++;
+    Chunk& chunk = chunks_[home.tail];
+    home.spread |= static_cast<std::uint64_t>(time ^ home.least);
+    home.least = time < home.least ? time : home.least;
+    chunk.count = at + 1;
+    chunk.events[at] = event;
   }
 
   /// Leaves a chunk of which all events are consumed.
@@ -176,13 +195,16 @@ class EventQueue {
   }
 
   std::uint32_t allocate();
-  Chunk& extend(unsigned level, unsigned place, std::int64_t time);
+  void extend(unsigned level, unsigned place, std::int64_t time);
   void occupy(unsigned level, unsigned place);
   Slot take(unsigned level, unsigned place);
   void shorten_tick();
   void fetch_chunk(std::uint32_t chunk) const;
   bool sort_chain(const Slot& slot);
+  bool sort_roughly(const Slot& slot, std::uint32_t count);
   void place_all(std::uint32_t chunk, std::uint32_t at);
+  void place_batch(std::span<const Event> events);
+  void empty_inbox();
   void gather();
   void spill();
   bool open(SimTime limit);
@@ -199,13 +221,22 @@ class EventQueue {
   EventHeap late_;
   /// The digits above a slot's level are those of every event in it.
   std::int64_t base_ = 0;
-  std::vector<Chunk> chunks_;
+  std::vector<Chunk, LargePages<Chunk>> chunks_;
   std::uint32_t free_ = kNone;
   /// Bit l: some slot of level l is occupied.
   std::uint32_t levels_ = 0;
   std::array<std::uint64_t, kLevels> occupied_{};
   /// kLevels x kSlots, or empty while the heap has always sufficed.
   std::vector<Slot> slots_;
+  /// A slot of at most so many events is sorted when it is opened. It falls if a sorted slot spills.
+  std::uint32_t sort_most_ = kSortMost;
+  /// Pushed events that wait to be placed together. All are later than the open interval, and the inbox is
+  /// empty if none is open.
+  std::uint32_t inbox_size_ = 0;
+  std::array<Event, kChunkEvents> inbox_{};
+  /// Room for sort_chain(). Copies do not need it.
+  std::vector<Event> sorted_;
+  std::vector<std::uint16_t> buckets_;
 };
 
 }  // namespace netsplit

@@ -46,7 +46,7 @@ class Scheduler {
 
   /// Removes the least event into `out` and moves now() to its time. False, and nothing changes, if
   /// none is pending at or before `limit`; earlier ones may then still be scheduled.
-  bool next(SimTime limit, Event& out) { return queue_.pop(limit, out); }
+  [[gnu::always_inline]] bool next(SimTime limit, Event& out) { return queue_.pop(limit, out); }
 
   /// An event that is likely to come: see EventQueue::upcoming.
   const Event* upcoming(std::uint32_t distance) const { return queue_.upcoming(distance); }

@@ -97,7 +97,7 @@ class Network {
   const std::vector<Condition>& conditions() const;
 
   /// The fate of a packet of `bytes` that is sent at key.sent, not before any that was sent earlier.
-  Fate send(const PacketKey& key, std::uint32_t bytes) {
+  [[gnu::always_inline]] Fate send(const PacketKey& key, std::uint32_t bytes) {
     if (plain_) [[likely]] {
       Draws draws = packet_draws(seed_, key.from, key.to, key.port_hash, key.sent, key.ordinal);
       return along(links_->line(0), draws, {});
@@ -193,7 +193,7 @@ class Network {
   };
 
   /// Loss and propagation, all there is on a plain link.
-  Fate along(const Line& line, Draws& draws, FaultId degraded) const {
+  [[gnu::always_inline]] Fate along(const Line& line, Draws& draws, FaultId degraded) const {
     Fate fate;
     // Drawn even without loss, so that the delay's draw is the same one with and without it.
     const double loss_draw = draws.unit();

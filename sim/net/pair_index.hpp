@@ -11,6 +11,10 @@ namespace netsplit {
 
 class PairIndex {
  public:
+  PairIndex() = default;
+  /// For so many nodes, of which most pairs are used. Up to 2048 nodes, each pair has its own bucket.
+  explicit PairIndex(std::size_t nodes) : side_(nodes <= 2048 ? nodes : 0) {}
+
   std::size_t size() const { return pairs_.size(); }
   /// The pair's number; size() before the call if it is a new one. O(1).
   std::size_t find_or_add(NodeId from, NodeId to);
@@ -29,6 +33,8 @@ class PairIndex {
   static std::uint64_t key(NodeId from, NodeId to) { return std::uint64_t{from.value} << 32 | to.value; }
   std::size_t bucket(std::uint64_t pair) const;
 
+  /// The number of nodes if `buckets_` is a square matrix, and otherwise 0.
+  std::size_t side_ = 0;
   std::vector<std::uint64_t> pairs_;
   /// Open addressing with linear probing; a power of two, at most half full; positions in `pairs_`.
   std::vector<std::uint32_t> buckets_;

@@ -214,13 +214,14 @@ std::optional<SimTime> StreamSender::deadline() const {
 void StreamReceiver::receive(const Fragment& fragment, std::vector<std::uint32_t>& completed) {
   if (fragment.sequence < expected_) return;
   if (fragment.sequence > expected_) {
-    early_.try_emplace(fragment.sequence, Piece{fragment.message, fragment.last, fragment.following});
+    early_.make().try_emplace(fragment.sequence, Piece{fragment.message, fragment.last, fragment.following});
     return;
   }
   ++expected_;
   if (fragment.last) completed.push_back(fragment.message);
   if (fragment.following != 0) completed.insert(completed.end(), fragment.following, kFollowingMessage);
-  for (auto it = early_.begin(); it != early_.end() && it->first == expected_; it = early_.erase(it)) {
+  if (early_.get() == nullptr) return;
+  for (auto it = early_->begin(); it != early_->end() && it->first == expected_; it = early_->erase(it)) {
     ++expected_;
     if (it->second.last) completed.push_back(it->second.message);
     completed.insert(completed.end(), it->second.following, kFollowingMessage);

@@ -238,7 +238,7 @@ class StreamReceiver {
   };
   std::uint32_t expected_ = 0;
   /// Came before one that should have come first. By sequence.
-  std::map<std::uint32_t, Piece> early_;
+  Rare<std::map<std::uint32_t, Piece>> early_;
 };
 
 }  // namespace netsplit

@@ -93,7 +93,7 @@ class Bodies {
 
   /// A second slot with the same content: a duplicated packet.
   BodyId duplicate(BodyId id);
-  void release(BodyId id) {
+  [[gnu::flatten]] void release(BodyId id) {
     Packet& p = slots_[id.index()];
     if (p.block != Packet::kInPlace) drop_block(p.block);
     free_.push_back(id.value);

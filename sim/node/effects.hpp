@@ -96,10 +96,7 @@ class Effects {
   }
 
   /// Written where it stays: copied from elsewhere, an effect that was just written holds the processor up.
-  void add(const Effect& effect) {
-    list_.emplace_back();
-    list_.back() = effect;
-  }
+  [[gnu::always_inline]] void add(const Effect& effect) { append() = effect; }
   template <class T>
   BodyId store(const T& body) {
     return bodies_->store(body);
@@ -124,6 +121,8 @@ class Effects {
   void clear() { list_.clear(); }
 
  private:
+  Effect& append() { return list_.emplace_back(); }
+
   std::vector<Effect> list_;
   std::vector<causes::Note> notes_;
   Bodies* bodies_ = nullptr;

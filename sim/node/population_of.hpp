@@ -119,17 +119,12 @@ class PopulationOf final : public Population {
   }
 
   std::uint64_t seed() const { return seed_; }
-  const Config& config_at(std::uint32_t local) const {
-    if (own_configs_.empty()) return config_;
-    const void* const own = own_configs_.find(local);
-    return own == nullptr ? config_ : *static_cast<const Config*>(own);
+  [[gnu::always_inline]] const Config& config_at(std::uint32_t local) const {
+    return own_configs_.empty() ? config_ : changed_config(local);
   }
-  Stream& stream(std::uint32_t local) {
-    if (streams_.empty()) {
-      streams_.reserve(count_);
-      for (std::uint32_t i = 0; i < count_; ++i)
-        streams_.push_back(stream_for(seed_, name_, NodeId{first_.value + i}));
-    }
+  [[gnu::always_inline]] Stream& stream(std::uint32_t local) {
+    if (streams_.empty()) [[unlikely]]
+      make_streams();
     return streams_[local];
   }
 
@@ -139,6 +134,16 @@ class PopulationOf final : public Population {
       kHasDurable || !traits::DeclaresDurable<P>,
       "A crash would lose this protocol's durable state: declare `struct Durable { ... };` and the member "
       "`Durable durable;` above `private:`.");
+
+  [[gnu::noinline, gnu::pure]] const Config& changed_config(std::uint32_t local) const {
+    const void* const own = own_configs_.find(local);
+    return own == nullptr ? config_ : *static_cast<const Config*>(own);
+  }
+  [[gnu::noinline]] void make_streams() {
+    streams_.reserve(count_);
+    for (std::uint32_t i = 0; i < count_; ++i)
+      streams_.push_back(stream_for(seed_, name_, NodeId{first_.value + i}));
+  }
 
   [[gnu::noinline]] P make(std::uint32_t local, const Durable& durable) const {
     const Config& config = config_at(local);
@@ -229,7 +234,7 @@ class PopulationOf final : public Population {
 };
 
 template <class P>
-const typename Context<P>::Config& Context<P>::config() const {
+inline const typename Context<P>::Config& Context<P>::config() const {
   return population_->config_at(frame_->local);
 }
 template <class P>
@@ -237,7 +242,7 @@ std::int64_t Context<P>::uid() const {
   return incarnation_uid(population_->seed(), self(), frame_->incarnation);
 }
 template <class P>
-Stream& Context<P>::random() {
+inline Stream& Context<P>::random() {
   return population_->stream(frame_->local);
 }
 

@@ -363,20 +363,24 @@ void Calls::fire(const Parts& parts, const Event& event, const Tag& tag, bool in
     if (waits(run, node, tag.layer)) return keep_waiting(run, node, tag.layer, event, Duration{0});
   }
   // It may have waited, and something before it may have replaced the timer.
-  TimerSlot* const slot = slot_of(run, event, tag);
+  TimerSlot* const slot = slot_of(event, tag);
   if (is_awaited(slot, event)) go_off(parts, event, tag, slot);
 }
 
 bool Calls::end_timer(const Parts& parts, const Event& event, const Tag& tag) {
-  TimerSlot* const slot = slot_of(parts.run, event, tag);
+  TimerSlot* const slot = slot_of(event, tag);
   if (!is_awaited(slot, event)) return false;
   if (parts.run.nodes.is_plain(event.node)) [[likely]]
-    go_off(parts, event, tag, slot);
+    go_off_inlined(parts, event, tag, slot);
   else fire(parts, event, tag);
   return true;
 }
 
 void Calls::go_off(const Parts& parts, const Event& event, const Tag& tag, TimerSlot* slot) {
+  go_off_inlined(parts, event, tag, slot);
+}
+
+void Calls::go_off_inlined(const Parts& parts, const Event& event, const Tag& tag, TimerSlot* slot) {
   RunState& run = parts.run;
   const NodeId node = event.node;
   const bool plain = slot != nullptr;

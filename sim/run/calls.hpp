@@ -50,9 +50,7 @@ class Calls {
   /// it has waited for the node's processor.
   void fire(const Parts& parts, const Event& event, const Tag& tag, bool in_turn = false);
   /// Whether the timer that this event is the end of was neither disarmed nor replaced.
-  bool is_awaited(const RunState& run, const Event& event, const Tag& tag) {
-    return is_awaited(slot_of(run, event, tag), event);
-  }
+  bool is_awaited(const Event& event, const Tag& tag) { return is_awaited(slot_of(event, tag), event); }
   /// Starts all protocols of a node, bottom first; what they indicate comes after.
   void start_node(const Parts& parts, NodeId node);
   /// Makes a call, then those that queue up behind it: indications and requests, in order.
@@ -116,14 +114,16 @@ class Calls {
   // calls.cpp: handler calls and what they want
 
   /// Where the timer is kept that this event is an end of; null if it has an `about`.
-  TimerSlot* slot_of(const RunState& run, const Event& event, const Tag& tag) {
+  [[gnu::always_inline]] TimerSlot* slot_of(const Event& event, const Tag& tag) {
     if (tag.kind != EventKind::timer) return nullptr;
-    return &timers_.slot(run.wiring(), tag.layer, run.local(tag.layer, event.node), tag.index);
+    return &timers_.used_slot(tag.layer, event.node, tag.index);
   }
   bool is_awaited(const TimerSlot* slot, const Event& event) const {
     return event.id() == (slot != nullptr ? slot->event() : timers_.at(event.data).armed.event);
   }
   void go_off(const Parts& parts, const Event& event, const Tag& tag, TimerSlot* slot);
+  [[gnu::always_inline]] inline void go_off_inlined(const Parts& parts, const Event& event, const Tag& tag,
+                                                    TimerSlot* slot);
   void queue(const RunState& run, const PendingCall& call) {
     calls_.push_back(call);
     calls_.back().depth = static_cast<std::uint16_t>(depth_ + 1);

@@ -44,7 +44,7 @@ constexpr std::uint32_t pack(EventKind kind, std::uint8_t index, LayerId layer) 
   return static_cast<std::uint32_t>(kind) << 20 | std::uint32_t{index} << 14 | (layer.value & kLayerMask);
 }
 
-constexpr Tag unpack(std::uint32_t tag) {
+[[gnu::always_inline]] constexpr Tag unpack(std::uint32_t tag) {
   const auto layer = static_cast<std::uint16_t>(tag & kLayerMask);
   return {static_cast<EventKind>(tag >> 20), static_cast<std::uint8_t>((tag >> 14) & 63),
           layer == kLayerMask ? kNoLayer : LayerId{layer}};

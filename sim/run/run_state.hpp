@@ -126,7 +126,7 @@ struct RunState {
   }
 
   /// Adds something that has happened to the run's fingerprint.
-  void hash(std::uint64_t what, NodeId node) {
+  [[gnu::always_inline]] void hash(std::uint64_t what, NodeId node) {
     fingerprint.add(static_cast<std::uint64_t>(ns(scheduler.now())));
     fingerprint.add(what + node.value * 0x9e3779b97f4a7c15ULL);
   }

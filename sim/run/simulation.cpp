@@ -12,7 +12,9 @@ namespace {
 /// Up to so many nodes, what events touch is in the cache anyway.
 constexpr std::uint32_t kCached = 10'000;
 /// Far enough for memory to answer, near enough that the answer is still in the cache.
-constexpr std::uint32_t kFetchAhead = 12;
+constexpr std::uint32_t kFetchAhead = 20;
+/// Fetching resumes when only so many fetched events are left. The searches for their pages then overlap.
+constexpr std::uint32_t kFetchAgain = 6;
 /// So many events lie between two looks whether time goes on, and where the things are that events touch.
 constexpr std::uint64_t kLook = std::uint64_t{1} << 16U;
 /// Events of one instant may be as many as there are pairs of nodes, but they do not bring about each other
@@ -76,7 +78,7 @@ void Simulation::find_touched() {
 /// Asks the cache for what the next events will touch: with many nodes, waiting for memory is most of the
 /// work of an event, and these waits can overlap. Inlined into the loop, the only place that calls it.
 [[gnu::always_inline]] inline void Simulation::fetch_ahead() {
-  if (fetched_ > 0) --fetched_;
+  if (fetched_ > 0 && --fetched_ > kFetchAgain) return;
   for (; fetched_ < kFetchAhead; ++fetched_) {
     const Event* event = run_.scheduler.upcoming(fetched_);
     if (event == nullptr) break;
@@ -88,11 +90,15 @@ void Simulation::find_touched() {
     const auto* const state = static_cast<const std::byte*>(touched.state.of(place, *event, tag));
     __builtin_prefetch(state);
     // A message mostly looks at how the state begins, and draws nothing. Which of the two comes is a coin
-    // toss that no predictor learns, but a wrong guess costs less than memory that nobody reads.
+    // toss that no predictor learns, so it is a factor and not a branch.
     const bool is_timer = tag.kind >= EventKind::timer;
-    __builtin_prefetch(is_timer ? state + touched.state.by_node - 1 : state);
-    __builtin_prefetch(is_timer ? touched.stream.of(place, *event, tag) : state);
-    __builtin_prefetch(touched.before[static_cast<std::size_t>(tag.kind)].of(place, *event, tag));
+    __builtin_prefetch(state + (touched.state.by_node - 1) * is_timer);
+    __builtin_prefetch(touched.stream.first + touched.stream.by_node * place * is_timer);
+    const auto* const before = static_cast<const std::byte*>(
+        touched.before[static_cast<std::size_t>(tag.kind)].of(place, *event, tag));
+    __builtin_prefetch(before);
+    // A timer's slot can span two cache lines.
+    __builtin_prefetch(before + (sizeof(TimerSlot) - 1) * is_timer);
   }
 }
 
@@ -277,7 +283,7 @@ void Simulation::handle(const Parts& parts, const Event& event) {
 bool Simulation::is_awaited(const Event& event, const Tag& tag) {
   switch (tag.kind) {
     case EventKind::timer:
-    case EventKind::timer_about: return calls_.is_awaited(run_, event, tag);
+    case EventKind::timer_about: return calls_.is_awaited(event, tag);
     case EventKind::stream_timer:
     case EventKind::stream_wake: return transport_.lanes().is_awaited(event, tag);
     default: return true;

@@ -20,7 +20,9 @@ namespace netsplit {
 class Timers {
  public:
   Timers() = default;
-  explicit Timers(const Wiring& wiring) : layers_(wiring.layers.size()) {}
+  explicit Timers(const Wiring& wiring) {
+    for (const LayerWiring& layer : wiring.layers) layers_.push_back({layer.first, layer.timers});
+  }
 
   /// The slot of a timer without `about`; made on first use for all nodes of the layer.
   TimerSlot& slot(const Wiring& wiring, LayerId layer, std::uint32_t local, std::uint8_t timer) {
@@ -28,6 +30,11 @@ class Timers {
     const LayerWiring& w = wiring.layers[layer.index()];
     if (slots.empty()) slots.resize(std::size_t{wiring.groups[w.group.index()].count} * w.timers);
     return slots[std::size_t{local} * w.timers + timer];
+  }
+  /// The same for a timer that has been armed before.
+  TimerSlot& used_slot(LayerId layer, NodeId node, std::uint8_t timer) {
+    Layer& of = layers_[layer.index()];
+    return of.slots[std::size_t{node.value - of.first.value} * of.timers + timer];
   }
   /// Has the slot of that layer hold the timer.
   void arm(LayerId layer, TimerSlot& slot, const ArmedTimer& timer) {
@@ -105,9 +112,12 @@ class Timers {
   void grow();
 
   struct Layer {
+    /// As in LayerWiring. Each timer event reads them.
+    NodeId first;
+    std::uint32_t timers = 0;
     /// Count × timers.
-    std::vector<TimerSlot, LargePages<TimerSlot>> slots;
-    Periods periods;
+    std::vector<TimerSlot, LargePages<TimerSlot>> slots{};
+    Periods periods{};
     std::size_t place(const TimerSlot& slot) const { return static_cast<std::size_t>(&slot - slots.data()); }
   };
   std::vector<Layer> layers_;

@@ -107,7 +107,7 @@ void Calls::go_on(const Parts& parts, NodeId node, LayerId layer) {
     run.current = kept.event.id();
     if (carries_message(tag.kind)) {
       let_in(parts, kept.event, tag, kept.took);
-    } else if (TimerSlot* const slot = slot_of(parts.run, kept.event, tag); is_awaited(slot, kept.event)) {
+    } else if (TimerSlot* const slot = slot_of(kept.event, tag); is_awaited(slot, kept.event)) {
       go_off(parts, kept.event, tag, slot);
     }
   }

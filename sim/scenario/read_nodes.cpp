@@ -94,6 +94,7 @@ std::optional<std::vector<std::string>> names_of_group(Reading& reading, const O
   const bool digit = !group.empty() && group.back() >= '0' && group.back() <= '9';
   const NameKey from = digit ? NameKey::of(group + "-1") : NameKey::of(group + "1");
   std::vector<std::string> result;
+  result.reserve(static_cast<std::size_t>(*many));
   for (std::int64_t i = 0; i < *many; ++i) result.push_back(from.name(static_cast<std::uint64_t>(i)));
   return result;
 }
@@ -106,18 +107,17 @@ void report_taken(Reading& reading, const ObjectReader& object, const std::strin
 }
 
 void read_names(Reading& reading, Group& group, const ObjectReader& object) {
-  const auto names = names_of_group(reading, object);
+  auto names = names_of_group(reading, object);
   group.first = NodeId{reading.names.size()};
   if (!names) {
     reading.names_known = false;
     return;
   }
   group.count = static_cast<std::uint32_t>(names->size());
-  bool reported = false;
-  for (const std::string& name : *names) {
-    if (!reading.names.add(name) && !std::exchange(reported, true)) report_taken(reading, object, name);
-    reading.scenario.node_names.push_back(name);
-  }
+  if (const std::string* const taken = reading.names.add_all(*names)) report_taken(reading, object, *taken);
+  std::vector<std::string>& all = reading.scenario.node_names;
+  if (all.empty()) all = std::move(*names);
+  else all.insert(all.end(), names->begin(), names->end());
 }
 
 void read_clock(Reading& reading, Group& group, const Spot& spot) {

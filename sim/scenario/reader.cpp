@@ -196,7 +196,7 @@ std::optional<Scenario> load_scenario(const std::string& path, const Registry& r
 
 NodeNames node_names(const Scenario& scenario) {
   NodeNames names;
-  for (const std::string& name : scenario.node_names) names.add(name);
+  names.add_all(scenario.node_names);
   for (const Group& group : scenario.groups) {
     const NodeRange nodes{group.first, group.count};
     names.add_group(group.name, nodes);

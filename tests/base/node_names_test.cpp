@@ -223,3 +223,16 @@ TEST_CASE("a name is given once, whatever runs it would fall into") {
   CHECK_FALSE(names.find("m0").has_value());
   CHECK_FALSE(names.find("m1002").has_value());
 }
+
+TEST_CASE("a list of names gives the same nodes as its single names") {
+  std::vector<std::string> all{"m14", "k"};
+  for (const std::string stem : {"n", "n0", "m", "k"})
+    for (int number = 1; number <= 120; ++number) all.push_back(stem + std::to_string(number));
+  NodeNames single, listed;
+  for (const std::string& name : all) single.add(name);
+  const std::string* const taken = listed.add_all(all);
+  REQUIRE(taken != nullptr);
+  CHECK(*taken == "m14");
+  CHECK(listed.size() == single.size());
+  for (const std::string& name : all) CHECK((listed.find(name) == single.find(name)));
+}

@@ -126,7 +126,7 @@ void Gossiper::choose_partners(Context<Gossiper>& ctx) {
 }
 
 /// Nobody if there is none.
-NodeId Gossiper::draw_partner(Context<Gossiper>& ctx) const {
+[[gnu::flatten]] NodeId Gossiper::draw_partner(Context<Gossiper>& ctx) const {
   const gossip::Aside* const aside = news_.aside();
   if (std::holds_alternative<gossip::AnyPartner>(ctx.config().partner)) {
     const auto peers = ctx.peers();
@@ -256,7 +256,7 @@ bool Gossiper::learn(Context<Gossiper>& ctx, std::uint64_t number) {
   return true;
 }
 
-void Gossiper::tell(Context<Gossiper>& ctx, NodeId to, std::uint64_t news) const {
+[[gnu::flatten]] void Gossiper::tell(Context<Gossiper>& ctx, NodeId to, std::uint64_t news) const {
   ctx.add(0, 1);
   if (const gossip::Aside* const aside = news_.aside(); aside != nullptr && !aside->letters.empty()) {
     const auto letter = std::find_if(aside->letters.begin(), aside->letters.end(),
@@ -270,8 +270,7 @@ void Gossiper::tell(Context<Gossiper>& ctx, NodeId to, std::uint64_t news) const
 void Gossiper::hear(Context<Gossiper>& ctx, NodeId from, std::uint64_t number, const gossip::Letter* letter) {
   const Config& config = ctx.config();
   const bool tells_back = config.style == Style::rumors && config.feedback;
-  const bool was_new = !had(ctx, news_.find(number));
-  if (tells_back) ctx.send(from, gossip::Feedback{number, was_new});
+  if (tells_back) ctx.send(from, gossip::Feedback{number, !had(ctx, news_.find(number))});
   if (!learn(ctx, number)) return;
   ctx.copied(kNews, {static_cast<std::int64_t>(number)}, 0);
   if (letter == nullptr) return ctx.mark(gossip::Learns{number});

@@ -144,7 +144,8 @@ void Lanes::remove(ConnectionIndex index) {
   for (const NodeId end : {gone.from, gone.to}) {
     const auto found = streams_.of_node.find(end);
     if (found == streams_.of_node.end()) continue;
-    std::erase(found->second, index);
+    const auto place = std::find(found->second.begin(), found->second.end(), index);
+    if (place != found->second.end()) found->second.erase(place);
     if (found->second.empty()) streams_.of_node.erase(found);
   }
 }

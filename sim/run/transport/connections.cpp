@@ -67,7 +67,7 @@ ConnectionIndex Lanes::add_connection(const RunState& run, NodeId from, NodeId t
       Bytes{std::clamp<std::int64_t>(payload, 1, run.blueprint->scenario.network.streams.fragment.count)};
   if (streams_.controls_congestion) {
     fresh.tcp.make();
-    fresh.sender.control_congestion(fresh.fragment);
+    fresh.sender.make().control_congestion(fresh.fragment);
   }
   fresh.asked = fresh.opened_at = run.scheduler.now();
   const ConnectionIndex index = streams_.connections.add(std::move(fresh));
@@ -79,6 +79,7 @@ ConnectionIndex Lanes::add_connection(const RunState& run, NodeId from, NodeId t
 /// The same, and the lane's next message goes on it.
 ConnectionIndex Lanes::add_way(const RunState& run, NodeId from, NodeId to, Lane lane) {
   const ConnectionIndex index = add_connection(run, from, to, lane);
+  streams_.connections[index].sender.make();
   streams_.connections[index].serial = streams_.next_serial++;
   streams_.current.assign({from, to, lane}, index);
   return index;
@@ -165,7 +166,7 @@ void Lanes::shut(RunState& run, ConnectionIndex way) {
   if (c.state != Connection::State::open) return let_go_of(run, way);
   streams_.current.erase({c.from, c.to, c.lane});
   c.state = Connection::State::closing;
-  c.sender.add(kFin, kHeaderBytes);
+  c.sender->add(kFin, kHeaderBytes);
   pump(run, way);
 }
 

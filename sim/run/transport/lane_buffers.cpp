@@ -13,7 +13,7 @@ bool Lanes::has_room(const Connection& c, LayerId layer) const {
       static_cast<std::uint32_t>(std::find(c.users.begin(), c.users.end(), layer) - c.users.begin());
   const bool is_told = c.two_way && c.two_way->settings.tells_when_full;
   return c.state == Connection::State::over ||
-         c.sender.buffered(user) <= streams_.buffer_of(c).count / (is_told ? 2 : 1);
+         c.sender->buffered(user) <= streams_.buffer_of(c).count / (is_told ? 2 : 1);
 }
 
 /// The layer has sent more than the connection's buffer holds.

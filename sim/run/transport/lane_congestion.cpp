@@ -83,10 +83,10 @@ Duration Lanes::delay_in_order(const RunState& run, std::uint32_t number, std::p
 }
 
 void Lanes::note_limit(const RunState& run, Connection& c) const {
-  const std::pair now(c.sender.limit(), c.sender.losses());
+  const std::pair now(c.sender->limit(), c.sender->losses());
   if (std::exchange(c.tcp.get()->noted, now) == now) return;
   const TcpRoute route = tcp_route(transport_, c);
-  const FaultId fault = c.sender.is_backed_off() && c.last_stall ? c.last_stall->fault : route.fault;
+  const FaultId fault = c.sender->is_backed_off() && c.last_stall ? c.last_stall->fault : route.fault;
   const causes::SenderState state{now.first,        now.second,          fault,
                                   route.round_trip, route.slowest.first, route.slowest.second};
   run.note({.kind = NoteKind::limited,
@@ -101,7 +101,7 @@ void Lanes::compare_with_tcp(RunState& run, Connection& c, bool has_overflowed) 
   // A longer backlog may show that loss matters more than the distance.
   const auto& known = run.oddities.unlike_tcp;
   if (settings.congestion || (known && known->why != Oddities::UnlikeTcp::Why::distance)) return;
-  const std::int64_t backlog = c.sender.backlog();
+  const std::int64_t backlog = c.sender->backlog();
   const std::pair state(static_cast<std::uint32_t>(std::bit_width(static_cast<std::uint64_t>(backlog))),
                         static_cast<std::uint32_t>(transport_.network().changes()));
   if (!has_overflowed && state.first <= c.compared.first && state.second == c.compared.second) return;
@@ -124,7 +124,7 @@ Bytes Transport::congestion_window() const {
   for (const auto& [node, all] : streams_.of_node)
     for (const ConnectionIndex index : all)
       if (const Connection& c = streams_.connections[index]; c.from == node && c.sends())
-        busiest = std::max(busiest, {c.sender.backlog(), c.sender.congestion_window()->size()});
+        busiest = std::max(busiest, {c.sender->backlog(), c.sender->congestion_window()->size()});
   return busiest.second;
 }
 

@@ -32,7 +32,8 @@ bool is_random_loss(Drop why) {
 /// Returns the loss that keeps the connection from sending anything new.
 std::optional<Connection::Stall> Lanes::stall_of(const Connection& c) const {
   if (!c.last_stall) return {};
-  if (c.sends() && (c.last_stall->time < c.sender.stuck_since() || c.sender.wakes_at() || c.sender.is_done()))
+  if (c.sends() &&
+      (c.last_stall->time < c.sender->stuck_since() || c.sender->wakes_at() || c.sender->is_done()))
     return {};
   // A single loss only shrinks the congestion window.
   if (c.sends() && streams_.controls_congestion && is_random_loss(c.last_stall->why)) return {};
@@ -118,7 +119,7 @@ void Lanes::note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fa
   const auto* message = c.messages.end();
   // Those that have not left wait for the congestion window instead.
   if (c.sends() && streams_.controls_congestion && is_random_loss(why))
-    message -= std::min(message - first, static_cast<std::ptrdiff_t>(c.sender.unsent()));
+    message -= std::min(message - first, static_cast<std::ptrdiff_t>(c.sender->unsent()));
   while (message != first) {
     Transit& waiting = transport_.transits()[*--message];
     const bool is_known = std::exchange(waiting.stall, code) == code;
@@ -135,13 +136,13 @@ std::vector<BackedOffConnection> Transport::backed_off(NodeId from) const {
   if (own == streams_.of_node.end()) return found;
   for (const ConnectionIndex index : own->second) {
     const Connection& c = streams_.connections[index];
-    if (c.from != from || !c.sends() || !c.waits_after_timeout() || !c.sender.is_backed_off() ||
+    if (c.from != from || !c.sends() || !c.waits_after_timeout() || !c.sender->is_backed_off() ||
         !c.last_stall)
       continue;
     // No retransmission reaches a former address.
     if (c.to_address != addresses_.own(c.to)) continue;
     // A retransmission that is in flight may end the wait.
-    const auto deadline = c.sender.deadline();
+    const auto deadline = c.sender->deadline();
     if (!deadline || c.in_flight != 0) continue;
     found.push_back({c.to, *c.last_stall, *deadline, {}});
     for (const std::uint32_t message : c.messages)

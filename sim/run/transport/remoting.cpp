@@ -39,6 +39,7 @@ Associations::Associations(const Blueprint& blueprint) {
   for (const Group& group : blueprint.scenario.groups) groups.push_back(remoting_of(group, blueprint.seed));
   if (std::ranges::none_of(groups, [](const auto& group) { return group.has_value(); })) return;
   group_of = blueprint.group_of;
+  numbers = PairIndex(group_of.size());
   declared.resize(blueprint.protocols.size());
   for (std::size_t layer = 0; layer < declared.size(); ++layer) {
     if (!groups[blueprint.wiring->layers[layer].group.index()]) continue;
@@ -92,7 +93,7 @@ void Remoting::enqueue(RunState& run, RemoteStreamId id, std::uint32_t message) 
   Connection& c = streams_.connections[index];
   const RemotingSettings& limits = settings(c.from);
   Lanes lanes = transport_.lanes();
-  if (c.remote->waiting + c.sender.unsent() >=
+  if (c.remote->waiting + (c.sends() ? c.sender->unsent() : 0) >=
       (is_control(id) ? limits.outbound_control_queue_size : limits.outbound_message_queue_size)) {
     const Transit t = transport_.transits().take(message);
     const auto stall = lanes.stall_of(c);
@@ -119,7 +120,6 @@ ConnectionIndex Remoting::add_connection(const RunState& run, RemoteStreamId id)
   c.to_address = association(id).address;
   // A serial from the counter of all connections would change the draws of the others.
   c.serial = static_cast<std::uint32_t>(mix64(static_cast<std::uint64_t>(ns(run.now()))));
-  c.sender.limit_timeout(settings(c.from).tcp_rto_max);
   c.remote = RemoteUse{.stream = id};
   stream(id) = Association::Active{index};
   return index;
@@ -144,8 +144,9 @@ bool Remoting::accepts_connections(const RunState& run, NodeId node) const {
 }
 
 void Remoting::on_connected(RunState& run, ConnectionIndex index) {
-  const Connection& c = streams_.connections[index];
+  Connection& c = streams_.connections[index];
   const RemoteStreamId id = c.remote->stream;
+  c.sender->limit_timeout(settings(c.from).tcp_rto_max);
   association(id).peer_life ? flush(run, id) : repeat_handshake(run, id);
 }
 
@@ -162,12 +163,12 @@ void Remoting::flush(RunState& run, RemoteStreamId id) {
   Connection& c = streams_.connections[index];
   if (!c.sends()) return;
   if (replies) {
-    c.sender.add(kHandshakeReply, kHeaderBytes);
+    c.sender->add(kHandshakeReply, kHeaderBytes);
     a.owes_reply = false;
   }
   for (; a.peer_life && c.remote->waiting != 0; --c.remote->waiting) {
     const std::uint32_t message = c.messages[c.messages.size() - c.remote->waiting];
-    c.sender.add(message, transport_.transits()[message].bytes);
+    c.sender->add(message, transport_.transits()[message].bytes);
   }
   transport_.lanes().pump(run, index);
 }
@@ -195,8 +196,8 @@ void Remoting::repeat_handshake(RunState& run, RemoteStreamId id) {
   if (left <= Duration{0}) return close(run, id);
   c.remote->handshake_timer =
       arm(run, Timer::handshake, id, c.sends() ? std::min(left, kHandshakeRetryInterval) : left);
-  if (!c.sends() || !c.sender.is_done()) return;
-  c.sender.add(kHandshakeRequest, kHeaderBytes);
+  if (!c.sends() || !c.sender->is_done()) return;
+  c.sender->add(kHandshakeRequest, kHeaderBytes);
   flush(run, id);
 }
 

@@ -15,10 +15,15 @@ constexpr std::uint64_t kLostSegmentHash = hash_name("lost segment");
 
 /// Loads all cache lines of a connection at once. A large mesh does not fit in the cache, and the code that
 /// handles a packet would otherwise wait for one line after the other.
-void prefetch(const Connection& c) {
-  constexpr std::size_t kCacheLine = 64;
-  const auto* const bytes = static_cast<const char*>(static_cast<const void*>(&c));
-  for (std::size_t at = 0; at < sizeof c; at += kCacheLine) __builtin_prefetch(bytes + at);
+[[gnu::always_inline]] inline void prefetch(const Connection& c) {
+  const auto load = [](const auto* part) __attribute__((always_inline)) {
+    constexpr std::size_t kCacheLine = 64;
+    const auto* const bytes = static_cast<const char*>(static_cast<const void*>(part));
+#pragma GCC unroll 8
+    for (std::size_t at = 0; at < sizeof *part; at += kCacheLine) __builtin_prefetch(bytes + at);
+  };
+  load(&c);
+  if (c.sender.get() != nullptr) load(c.sender.get());
 }
 
 /// Messages that arrive behind a lost packet wait for its retransmission.
@@ -50,7 +55,7 @@ void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, st
   prefetch(c);
   c.messages.push_back(message);
   const std::uint32_t owner = position_of(told.layer, c.users);
-  c.sender.add(message, transport_.transits()[message].bytes, owner);
+  c.sender->add(message, transport_.transits()[message].bytes, owner);
   pump(run, index);
   note_sending(run, index, message, stall_of(streams_.connections[index]));
   if (!has_room(streams_.connections[index], told.layer)) wait_for_room(above, index, told.layer);
@@ -114,19 +119,19 @@ void Lanes::pump(RunState& run, ConnectionIndex index) {
   settings.waits_after_timeout = c.waits_after_timeout();
   const SimTime now = run.scheduler.now();
   while (c.sends()) {
-    const auto fragment = c.sender.next(now, settings);
+    const auto fragment = c.sender->next(now, settings);
     if (!fragment) break;
     const NodeId from = c.from;
     on_leaving(run, index, *fragment);
     if (streams_.controls_congestion) {
-      for (const Fragment& joined : c.sender.joined()) on_leaving(run, index, joined);
-    } else if (run.is_watched() && c.sender.backlog() > kInitialWindowBytes) {
+      for (const Fragment& joined : c.sender->joined()) on_leaving(run, index, joined);
+    } else if (run.is_watched() && c.sender->backlog() > kInitialWindowBytes) {
       compare_with_tcp(run, c, false);
     }
     const Fate fate = transmit(
         run, index, {.kind = Segment::Kind::fragment, .from = from, .fragment = *fragment}, fragment->bytes);
     const bool holds = fate.queued && transport_.network().last_turn().accepted;
-    c.sender.handed(holds ? now + transport_.network().last_turn().sojourn() : now);
+    c.sender->handed(holds ? now + transport_.network().last_turn().sojourn() : now);
   }
   if (streams_.controls_congestion && run.takes_notes()) note_limit(run, c);
   look_again(run, index);
@@ -138,15 +143,15 @@ void Lanes::pump(RunState& run, ConnectionIndex index) {
 void Lanes::look_again(RunState& run, ConnectionIndex index) {
   Connection& c = streams_.connections[index];
   if (c.state == Connection::State::over) return;
-  std::optional<SimTime> deadline = c.sends() ? c.sender.deadline() : asks_again_at(c);
+  std::optional<SimTime> deadline = c.sends() ? c.sender->deadline() : asks_again_at(c);
   if (c.two_way && c.sends() && deadline)
-    deadline = std::min(*deadline, c.sender.stuck_since() + give_up(run, c));
+    deadline = std::min(*deadline, c.sender->stuck_since() + give_up(run, c));
   if (deadline && (c.timer == kNoEvent || *deadline < c.timer_at)) {
     c.timer_at = std::max(*deadline, run.scheduler.now());
     c.timer = run.scheduler.schedule(c.timer_at, pack(EventKind::stream_timer, 0, kNoLayer), c.from, index);
   }
   if (!c.sends() || c.wake != kNoEvent) return;
-  if (const auto wakes = c.sender.wakes_at())
+  if (const auto wakes = c.sender->wakes_at())
     c.wake = run.scheduler.schedule(*wakes, pack(EventKind::stream_wake, 0, kNoLayer), c.from, index);
 }
 
@@ -189,12 +194,12 @@ void Lanes::stream_timer(RunState& run, Above above, const Event& event) {
     c.timer = run.scheduler.schedule(c.timer_at, event.tag(), c.from, event.data);
     return;
   }
-  const auto deadline = c.sender.deadline();
+  const auto deadline = c.sender->deadline();
   const bool is_due = deadline && *deadline <= now;
-  if (deadline && (is_due || c.two_way) && now - c.sender.stuck_since() >= give_up(run, c))
+  if (deadline && (is_due || c.two_way) && now - c.sender->stuck_since() >= give_up(run, c))
     return break_stream(run, above, event.data, ConnectionEnd::timed_out);
   if (!is_due) return look_again(run, event.data);
-  c.sender.timed_out(now);
+  c.sender->timed_out(now);
   pump(run, event.data);
 }
 
@@ -310,12 +315,12 @@ void Lanes::take_acknowledgement(RunState& run, ConnectionIndex index, const Seg
   // The original packet has arrived, so the timeout was spurious. TCP's timestamps then give the longer round
   // trip (RFC 7323).
   const bool is_in_order = streams_.controls_congestion && segment.expected > segment.fragment.sequence;
-  const bool is_late = (c.remote || is_in_order) && c.sender.is_backed_off() && !segment.fragment.again;
-  const Duration waited = run.scheduler.now() - c.sender.stuck_since();
-  c.sender.acknowledged(run.scheduler.now(), segment.fragment.sequence, segment.fragment.transmission,
-                        segment.expected);
-  if (is_late) c.sender.follow_linux(waited);
-  if (c.state == Connection::State::closing && c.sender.is_done()) return let_go_of(run, index);
+  const bool is_late = (c.remote || is_in_order) && c.sender->is_backed_off() && !segment.fragment.again;
+  const Duration waited = run.scheduler.now() - c.sender->stuck_since();
+  c.sender->acknowledged(run.scheduler.now(), segment.fragment.sequence, segment.fragment.transmission,
+                         segment.expected);
+  if (is_late) c.sender->follow_linux(waited);
+  if (c.state == Connection::State::closing && c.sender->is_done()) return let_go_of(run, index);
   pump(run, index);
 }
 
@@ -391,7 +396,8 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
   Connection& c = streams_.connections[segment.connection];
   if (fault != kNoFault && c.state == Connection::State::opening) c.handshake_lost_to = fault;
   if (is_rejected) transport_.firewall().reject(run, segment, fault);
-  if (run.is_watched() && why == Drop::queue_full && c.sender.backlog() > kEthernetBytes)
+  if (run.is_watched() && why == Drop::queue_full && c.sender.get() != nullptr &&
+      c.sender->backlog() > kEthernetBytes)
     compare_with_tcp(run, c, true);
   --c.in_flight;
   settle(run, segment.connection);

@@ -82,7 +82,8 @@ struct Connection {
   /// Packets under way, both ways.
   std::uint32_t in_flight = 0;
 
-  StreamSender sender;
+  /// Null while a stream of remoting connects. After a cut, each pair of members may have such a stream.
+  Rare<StreamSender> sender;
   /// The timer of the handshake.
   RoundTrip handshake;
   SimTime asked{};
@@ -142,7 +143,8 @@ struct Connection {
   }
   /// Karn's rule: a handshake that was repeated gives no round trip.
   void finish_handshake(SimTime now) {
-    if (follows_linux()) sender.follow_linux(asked == opened_at ? std::optional(now - asked) : std::nullopt);
+    if (follows_linux())
+      sender.make().follow_linux(asked == opened_at ? std::optional(now - asked) : std::nullopt);
   }
 };
 

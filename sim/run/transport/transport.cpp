@@ -335,13 +335,13 @@ ConnectionState Transport::connection(NodeId node, LayerId layer, NodeId peer, L
   const Connection& c = streams_.connections[found];
   if (!c.two_way) return {};
   const auto user = std::find(c.users.begin(), c.users.end(), layer) - c.users.begin();
-  const std::int64_t queued = c.sender.buffered(static_cast<std::uint32_t>(user));
+  const std::int64_t queued = c.sender->buffered(static_cast<std::uint32_t>(user));
   const ConnectionIndex back = c.two_way->back;
   return {.phase = c.state == Connection::State::open ? ConnectionState::Phase::open
                                                       : ConnectionState::Phase::opening,
           .queued = Bytes{queued},
           .room = Bytes{std::max<std::int64_t>(streams_.buffer_of(c).count - queued, 0)},
-          .sent = c.sender.cut_so_far(),
+          .sent = c.sender->cut_so_far(),
           .received = back == kNoConnection ? 0 : streams_.connections[back].receiver.expected()};
 }
 

@@ -177,10 +177,10 @@ class Transport final : public Vicinity {
   [[gnu::always_inline]] inline void launch(RunState& run, PacketKey& key, std::uint32_t tag, BodyId body,
                                             const LeavingMessage& leaving);
   bool is_segment(const Event& packet) const;
-  void send_copy(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
-                 const LeavingMessage& leaving);
-  EventId send_straight(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
-                        const LeavingMessage& leaving);
+  [[gnu::always_inline]] inline void send_copy(RunState& run, const PacketKey& key, std::uint32_t tag,
+                                               BodyId body, const LeavingMessage& leaving);
+  [[gnu::always_inline]] inline EventId send_straight(RunState& run, const PacketKey& key, std::uint32_t tag,
+                                                      BodyId body, const LeavingMessage& leaving);
   void send_aside(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
                   const LeavingMessage& leaving);
   /// `slowed_by` is the fault that delayed the message, if any.
