@@ -155,6 +155,18 @@ endforeach()
 # SQLiteCpp may add -pthread, which would disable the precompiled header of other parts.
 target_link_libraries(netsplit_tools PRIVATE SQLiteCpp netsplit::file_libraries)
 target_link_libraries(netsplit_commands PRIVATE netsplit::file_libraries)
+# Processors predict the branches of the event loop better than a jump through a table.
+if(NOT EMSCRIPTEN)
+  target_compile_options(netsplit_kernel PRIVATE -fno-jump-tables)
+endif()
+# install/package.sh builds the portable archive twice: to record a profile of these parts, and to use it.
+set(NETSPLIT_PROFILE "" CACHE STRING "Profile-guided optimisation with g++: generate or use")
+if(NETSPLIT_PROFILE)
+  foreach(part IN ITEMS kernel ${protocol_parts})
+    target_compile_options(netsplit_${part} PRIVATE -fprofile-${NETSPLIT_PROFILE} -fprofile-partial-training)
+  endforeach()
+  add_link_options(-fprofile-${NETSPLIT_PROFILE})
+endif()
 target_compile_options(netsplit_recorders PRIVATE ${less_optimised})
 target_compile_options(netsplit_tools PRIVATE ${less_optimised})
 target_compile_options(netsplit_texts PRIVATE ${least_optimised})

@@ -1,4 +1,4 @@
-# `./netsplit package`. Needs $here, $builds, need, build, command_line.sh and conda.sh.
+# `./netsplit package`. Needs $here, $builds, need, configure, build, command_line.sh and conda.sh.
 
 package_for_debian() {
   [[ ! $conda_prefix ]] || refuse "Debian packages need Debian's libraries. Leave the conda environment, or add --portable." \
@@ -13,6 +13,21 @@ package_for_debian() {
   rm -f -- "$folder"/*.deb  # an earlier version's
   cpack --config "$builds/$preset/CPackConfig.cmake" -B "$folder" >"$folder/cpack.log" 2>&1 || failed "$folder/cpack.log" cpack
   ls -- "$folder"/*.deb
+}
+
+# Builds the preset `portable` with counters, and runs typical work on it. Its next build uses these counts.
+record_profile() {
+  local dir=$builds/portable
+  mkdir -p -- "$dir"
+  configure portable -DNETSPLIT_PROFILE=generate
+  build portable netsplit
+  find "$dir" -name '*.gcda' -delete
+  tell 'running the shipped scenarios for a profile' 'ejecutando los escenarios incluidos para obtener un perfil'
+  # A child process writes no counts, so each run gets a process of its own.
+  { find "$here/scenarios" -name '*.json' -print0 | xargs -0 -n 1 -P "$cores" "$dir/netsplit" run -q &&
+    "$dir/netsplit" run -q "$here/tests/bench/peers/push.json" --set /nodes/n/count=50000 --set /length=40s
+  } >"$dir/profile.log" 2>&1 || failed "$dir/profile.log" 'recording the profile'
+  configure portable -DNETSPLIT_PROFILE=use
 }
 
 package_portable() {  # package_portable [ENGINE]
@@ -32,8 +47,9 @@ package_portable() {  # package_portable [ENGINE]
     refuse 'the archive needs the simulator for browsers. Run `./netsplit build web netsplit_engine` on Debian, outside the environment. Then pass its netsplit-engine.js with --engine FILE.' \
       'el paquete necesita el simulador para navegadores. Ejecute `./netsplit build web netsplit_engine` en Debian, fuera del entorno. Después indique su netsplit-engine.js con --engine ARCHIVO.'
   fi
-  build release netsplit netsplit_page netsplit_pages netsplit_news netsplit_changelog
-  python3 "$here/sim/install/portable.py" "$builds/release" "$conda_prefix" "$engine" "$system_builds/package"
+  record_profile
+  build portable netsplit netsplit_page netsplit_pages netsplit_news netsplit_changelog
+  python3 "$here/sim/install/portable.py" "$builds/portable" "$conda_prefix" "$engine" "$system_builds/package"
 }
 
 make_package() {  # make_package WORD…
