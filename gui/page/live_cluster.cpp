@@ -5,6 +5,7 @@
 #include <fstream>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/search/processes.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/settings_text.hpp"
@@ -86,9 +87,11 @@ Json LiveCluster::answer(Json question) try {
   if (search == nullptr) return {{"orders", 0}};
   if (step == "next") {
     orders_ = search->next();
-    return {
-        {"orders", orders_.size()},
-        {"html", question["shows"] == Json(true) ? to_html(page_so_far(search->advice(), language_)) : ""}};
+    if (question["shows"] != Json(true)) return {{"orders", orders_.size()}, {"html", ""}};
+    advice::Page page = page_so_far(search->advice(), language_);
+    if (const auto& first = search->first_advice(); first && input_.settings.value().unread.empty())
+      page.verdict = {{first_verdict(*first, language_)}};
+    return {{"orders", orders_.size()}, {"html", to_html(page)}};
   }
   const auto order = static_cast<std::size_t>(question["order"].integer());
   if (step == "try")

@@ -59,6 +59,7 @@ class Measured {
   const Distribution& measure(std::size_t slot) const { return measures_[slot]; }
   /// To total number `slot` of the vocabulary; it stops at the ends of what can be counted.
   void add_total(std::size_t slot, std::int64_t amount);
+  std::int64_t total(std::size_t slot) const { return totals_[slot]; }
   void set_property(std::size_t property, Truth truth, SimTime now);
   void fault_begins(SimTime now);
   /// A step harms nodes or links. The first one ends the start-up at the latest.

@@ -206,6 +206,18 @@ TEST_CASE("a client works at its rate, with its share of writes, on its keys") {
   REQUIRE(keys == std::set<std::int64_t>{0, 1, 2, 3});
 }
 
+TEST_CASE("a client waits its calm interval only when no operation is open") {
+  Bench bench = started({{"calm-interval", Duration{3s}}});
+  bench.command(ClientPut{7, 31});
+  bench.command(ClientPut{7, 32});
+  bench.message(a, PutOk{first});
+  REQUIRE(bench.armed().empty());
+  bench.message(a, PutOk{OperationId{2}});
+  REQUIRE(bench.armed().size() == 1);
+  REQUIRE(bench.armed()[0].timer == Timer::next);
+  REQUIRE(bench.armed()[0].delay == 3s);
+}
+
 TEST_CASE("no two writes of a run have the same value, of no client, restarts included") {
   std::set<std::int64_t> values;
   std::size_t writes = 0;

@@ -9,6 +9,7 @@
 #include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/config/settings_text.hpp"
 #include "sim/clusters/inquiry/inquiry.hpp"
 
@@ -65,12 +66,19 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
   if (out) check_report_folder(*out);
   const Registry registry = registry_with(terminal.programs);
   ProgressBar bar(terminal, arguments.has("--quiet"));
+  // Null unless a first result is still to be shown.
+  const advice::Search* search = nullptr;
   const auto go_on = [&](std::uint64_t runs) {
+    if (search != nullptr && search->first_advice()) {
+      bar.keep_text(first_verdict(search->first_advice().value(), language));
+      search = nullptr;
+    }
     bar.show_line(format(language, kReviewProgress, runs));
     return true;
   };
   inquiry::Inquiry asked(input, request, registry, {.jobs = jobs_of(arguments), .go_on = go_on},
                          terminal.programs);
+  if (settings.unread.empty()) search = asked.search();
   asked.finish();
   const review::Review& found = *asked.review();
   bar.clear();

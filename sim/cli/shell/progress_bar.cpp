@@ -9,6 +9,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/words/text_page.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -48,6 +49,14 @@ void ProgressBar::show_line(const std::string& line) {
   if (!is_due()) return;
   if (!terminal_.progress) return complain(terminal_, line);
   overwrite(line);
+}
+
+void ProgressBar::keep_text(const std::string& text) {
+  if (quiet_ || !terminal_.progress || text.empty()) return;
+  clear();
+  TextPage page(false);
+  page.wrapped(text, 0);
+  overwrite(page.text() + "\n");
 }
 
 void ProgressBar::overwrite(const std::string& line) {

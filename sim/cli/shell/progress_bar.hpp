@@ -28,6 +28,8 @@ class ProgressBar {
   void show(const Progressed& progress);
   /// The same place, for a line that has no bar.
   void show_line(const std::string& line);
+  /// Prints a paragraph that stays above the bar. Only a terminal gets it.
+  void keep_text(const std::string& text);
   void clear();
   /// Since it was made.
   double seconds() const { return wall_seconds() - begin_; }

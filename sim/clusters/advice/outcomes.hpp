@@ -49,6 +49,8 @@ struct Outcome {
   /// The outage ends only with the repair of the fault or a restart of all members, so `outage` is an
   /// assumption.
   bool awaits_repair = false;
+  /// Two primaries existed at once, but no write was lost. Another seed may lose one.
+  bool is_near_miss = false;
 };
 
 /// The measures that the plan must ask for.

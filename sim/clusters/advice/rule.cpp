@@ -62,6 +62,7 @@ void note_run(const Outcome& run, const Trial& trial, const Study& study, Assess
   if (!row.cells[f].worst || is_worse(run, *row.cells[f].worst)) row.cells[f].worst = run;
   Cell& cell = row.cells[f];
   cell.has_two_writers = cell.has_two_writers || run.has_two_writers;
+  cell.has_near_miss = cell.has_near_miss || run.is_near_miss;
   cell.has_lesser_split = cell.has_lesser_split || run.ending == Ending::unsafe_for_a_while;
   if (fault.kind == FaultKind::restart || fault.is_aside) return;
   cell.awaits_repair = cell.awaits_repair || run.awaits_repair;

@@ -32,6 +32,8 @@ struct Cell {
   bool has_two_writers = false, awaits_repair = false;
   /// In some run, a singleton was doubled or too much was lost. The worst run may have a worse ending.
   bool has_lesser_split = false;
+  /// See Outcome::is_near_miss.
+  bool has_near_miss = false;
 
   Ending ending() const { return worst ? worst->ending : Ending::unharmed; }
   bool has_split_brain() const { return ending() >= Ending::unsafe_for_a_while; }

@@ -97,6 +97,8 @@ struct Rules {
   bool has_resolver = true;
   /// A value of --set that makes a scenario fail if the whole cluster stops. Empty if it does so anyway.
   std::string_view expects_no_stop{};
+  /// The effects of a `do` step show within Subject::quiet_time(), so its run may end early.
+  bool has_brief_commands = false;
 };
 
 /// The keys to change, and the product that has them.

@@ -187,6 +187,10 @@ void Raft::Config::fields(Fields<Config>& f) {
      "entradas anteriores a una instantánea que se conservan en el registro"});
   f.word("bug", &Config::bug, kBugs,
          {"a known mistake to build in", "un error conocido que se introduce a propósito"});
+  f("few-heartbeats", &Config::has_few_heartbeats,
+    {"a faster simulation with two heartbeats in each election-timeout. etcd has no such setting",
+     "una simulación más rápida, con dos latidos por cada election-timeout. etcd no tiene este ajuste"})
+      .given();
 }
 
 std::vector<UserText> Raft::refuse(const Config& config, const Surroundings& around) {

@@ -157,7 +157,7 @@ void Raft::finish_step(Ctx& ctx, Host& host) {
   if (!reads_.empty() && !std::exchange(is_read_timer_armed_, true)) ctx.arm(Timer::reads, kReadRetry);
   // The timer fires at least once in each tick, so that its delay measures a pause.
   if (server().next_wake() < wakes_at_) {
-    wakes_at_ = std::min(server().next_wake(), ctx.now() + ctx.config().heartbeat);
+    wakes_at_ = std::min(server().next_wake(), ctx.now() + ctx.config().tick());
     ctx.arm(server().is_leader() ? Timer::heartbeat : Timer::election,
             std::max(wakes_at_ - ctx.now(), Duration{0}));
   }

@@ -55,14 +55,17 @@ struct Raft final : consensus::Service {
     NodeId first_candidate = kNobody;
     std::uint32_t batch = 64, snapshot_count = 10'000, kept_entries = 5'000;
     Bug bug = Bug::none;
+    bool has_few_heartbeats = false;
 
+    /// The time between two heartbeats, and between two looks at the clock.
+    Duration tick() const {
+      return has_few_heartbeats ? std::max(heartbeat, election_timeout / 2) : heartbeat;
+    }
     Duration longest_election_timeout() const {
       return std::max(election_timeout,
                       longest_timeout > Duration{0} ? longest_timeout : 2 * election_timeout - heartbeat);
     }
-    Rules rules() const {
-      return {heartbeat, election_timeout, has_pre_vote, checks_quorum, reads, batch, bug};
-    }
+    Rules rules() const { return {tick(), election_timeout, has_pre_vote, checks_quorum, reads, batch, bug}; }
     static void fields(Fields<Config>& f);
   };
 

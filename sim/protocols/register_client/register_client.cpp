@@ -70,6 +70,10 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
       .synonyms("writes, write-ratio");
   f("probe", &Config::probe,
     {"its time without service counts in probe.outage", "su tiempo sin servicio cuenta en probe.outage"});
+  f("calm-interval", &Config::calm_interval,
+    {"the wait after a success, if no other operation is open; 0s: rate always applies",
+     "la espera tras un éxito, si no queda otra operación abierta; 0s: siempre se aplica rate"})
+      .given();
 }
 
 Peers RegisterClient::servers_of(Ctx& ctx) {
@@ -218,11 +222,16 @@ void RegisterClient::end(Ctx& ctx, OperationId id, Outcome outcome, std::int64_t
   ctx.history(id, outcome, static_cast<std::size_t>(operation.kind), operation.key, value);
   ++(outcome == Outcome::ok ? done_ : outcome == Outcome::fail ? failed_ : unknown_);
   if (ctx.config().probe) count_outage(ctx, operation.written, outcome == Outcome::ok);
+  if (const Config& config = ctx.config();
+      config.calm_interval > config.rate.mean_interval && outcome == Outcome::ok && pending_.size() == 0)
+    ctx.arm(Timer::next, config.calm_interval);
 }
 
 void RegisterClient::count_outage(Ctx& ctx, WallTime began, bool is_ok) {
   if (!is_ok && !is_out_ && began < probed_) return;
-  if (is_out_ || !is_ok) ctx.add(0, ctx.wall() - (is_out_ ? probed_ : began));
+  // On average, an outage begins in the middle of the calm wait.
+  const WallTime since = is_out_ ? probed_ : std::max(probed_, began - ctx.config().calm_interval / 2);
+  if (is_out_ || !is_ok) ctx.add(0, ctx.wall() - since);
   probed_ = ctx.wall();
   is_out_ = !is_ok;
 }

@@ -67,6 +67,8 @@ struct RegisterClient {
     Probability skew{0};
     Probability write_share{0.5};
     bool probe = false;
+    /// 0: the rate always applies.
+    Duration calm_interval{0};
     static void fields(Fields<Config>& f);
   };
 

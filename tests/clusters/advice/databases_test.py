@@ -5,6 +5,8 @@ Usage: databases_test.py PROGRAM [CLASS]
 """
 
 import json
+import os
+import pty
 import re
 import subprocess
 import sys
@@ -51,6 +53,38 @@ class Files(unittest.TestCase):
         self.assertIn(
             "confirmed writes lost", " ".join(call("run", risk["scenario"], "--seed", risk["seed"], *sets).stdout.split())
         )
+
+    def test_quorum_commit_loses_a_write_in_most_runs_without_its_agent(self):
+        scenario = "cluster#agent-dies.primary&nodes=3&system=postgres"
+        quorum = "--set", "patroni.synchronous-mode=true", "--set", "patroni.quorum-commit=true"
+        for watchdog, losses in ("false", range(11, 21)), ("true", [0]):
+            flags = *quorum, "--set", f"patroni.watchdog={watchdog}", "--json"
+            runs = [json.loads(call("run", scenario, "--seed", seed, *flags).stdout) for seed in range(1, 21)]
+            self.assertIn(sum(run["metrics"]["writes.missing"]["value"] > 0 for run in runs), losses)
+
+    def test_less_idle_traffic_gives_the_same_outage(self):
+        def totals(*sets):
+            scenario = "cluster#crash.primary&nodes=3&system=postgres"
+            runs = [json.loads(call("run", scenario, "--seed", seed, "--json", *sets).stdout) for seed in range(1, 11)]
+            return sum(run["counters"]["events"] for run in runs), sum(run["metrics"]["probe.outage"]["value"] for run in runs)
+
+        events, outage = totals()
+        all_events, exact = totals("--set", "raft.few-heartbeats=false", "--set", "register-client.calm-interval=0s")
+        self.assertLess(events, all_events / 2)
+        self.assertAlmostEqual(outage / exact, 1, delta=0.04)
+
+    def test_a_terminal_gets_a_first_result_before_the_answer(self):
+        screen, terminal = pty.openpty()
+        command = [PROGRAM, "review", DATA / "databases/patroni.yml", "--nodes", "3"]
+        shown = b""
+        with subprocess.Popen(command, stdout=terminal, stderr=terminal, env={**os.environ, "TERM": "xterm"}) as review:
+            os.close(terminal)
+            while b"remedies." not in shown:
+                shown += os.read(screen, 1)
+            review.kill()
+        os.close(screen)
+        self.assertRegex(" ".join(shown.decode().split()), r"First result: your settings fail the test")
+        self.assertNotIn(b"Not safe", shown)
 
     def test_the_fix_for_redis_passes_its_own_review(self):
         text = f"requirepass {SECRET}\nappendonly yes\n"

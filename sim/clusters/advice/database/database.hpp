@@ -36,8 +36,7 @@ class Database final : public Subject {
   std::vector<UserText> untested(const Advice& advice) const override;
   std::vector<std::string> measures(const Study& study) const override;
   Outcome outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const override;
-  /// It exceeds the timeout of a connection between servers.
-  Duration quiet_time(const Blueprint&) const override { return std::chrono::seconds{70}; }
+  Duration quiet_time(const Blueprint& blueprint) const override;
 };
 
 inline constexpr Text kNotForDatabases{"this flag does not apply to a database",

@@ -118,11 +118,36 @@ Json one_layer(const std::string& protocol, const Json& parameters) {
   return Json::array({Json{{protocol, parameters}}});
 }
 
-Json arbiter_stack(const Cluster& cluster, const Placement& placement) {
+bool has_step_with(const CatalogueEntry& entry, std::string_view key) {
+  return std::ranges::any_of(entry.steps, [&](const Json& step) { return step.find(key) != nullptr; });
+}
+
+/// Whether the fault ends the primary's agent, and nothing else.
+bool leaves_primary_unmanaged(const CatalogueEntry& entry, const Placement& placement) {
+  const Json* const crashed = entry.steps.size() == 1 ? entry.steps.front().find("crash") : nullptr;
+  return crashed != nullptr && *crashed == Json("{agent}") && contains(placement.sets.front(), kPrimaryHost);
+}
+
+/// A replica can still follow the old primary for some milliseconds after a promotion. A busy application
+/// always writes in that time, but the clients of a study rarely do.
+Json write_at_promotion(const Cluster& cluster) {
+  constexpr std::int64_t kUnusedValue = 1'000'000'000;
+  return {{"name", "late-write"},
+          {"title", {{"en", "a late write"}, {"es", "una escritura tardía"}}},
+          {"after", "promote"},
+          {"do", "register-client.put"},
+          {"on", "client-" + server_on(kPrimaryHost, cluster)},
+          {"key", 0},
+          {"value", kUnusedValue}};
+}
+
+Json arbiter_stack(const CatalogueEntry& entry, const Cluster& cluster, const Placement& placement) {
   if (cluster.system == kRedis) return one_layer("sentinel", {{"quorum", cluster.arbiters.size() / 2 + 1}});
   if (cluster.system == kRepmgr) return one_layer("repmgr", {{"witness", true}});
-  if (placement.store_leader.empty()) return Json::array({"raft", "lease-store"});
-  return one_layer("raft", {{"first-candidate", placement.store_leader}}).push("lease-store");
+  // A degraded or flapping link could take both heartbeats of an election timeout.
+  Json raft{{"few-heartbeats", !has_step_with(entry, "degrade") && !has_step_with(entry, "every")}};
+  if (!placement.store_leader.empty()) raft.add("first-candidate", placement.store_leader);
+  return one_layer("raft", raft).push("lease-store");
 }
 
 }  // namespace
@@ -220,7 +245,7 @@ std::vector<Placement> Database::placements(const CatalogueEntry& entry, const C
   return all;
 }
 
-HealthyCluster Database::healthy(const CatalogueEntry&, const Cluster& cluster,
+HealthyCluster Database::healthy(const CatalogueEntry& entry, const Cluster& cluster,
                                  const Placement& placement) const {
   const bool is_redis = cluster.system == kRedis;
   HealthyCluster parts{Json::object(), Json::object(),           Json::array(),
@@ -241,13 +266,16 @@ HealthyCluster Database::healthy(const CatalogueEntry&, const Cluster& cluster,
                                                                                  {"patience", "5s"}})}});
   }
   for (std::size_t a = 0; a < cluster.arbiters.size(); ++a)
-    add(arbiter_name(a, cluster), cluster.arbiters[a].host, arbiter_stack(cluster, placement));
+    add(arbiter_name(a, cluster), cluster.arbiters[a].host, arbiter_stack(entry, cluster, placement));
   parts.nodes.add("probe",
                   {{"stack", one_layer("register-client", {{"probe", true},
                                                            {"first", server_on(kPrimaryHost, cluster)},
                                                            {"rate", "8/s"},
+                                                           {"calm-interval", "1s"},
                                                            {"write-share", 1},
                                                            {"retries", 0}})}});
+  if (cluster.system == kPostgres && leaves_primary_unmanaged(entry, placement))
+    parts.timeline.push(write_at_promotion(cluster));
   const Duration loss = cluster.may_lose.value_or(Duration{0});
   parts.expectations.push(
       {{"name", "kept"},

@@ -100,13 +100,13 @@ constexpr Terms kDatabaseTerms{
     .loses_none = {"No tested fault loses a confirmed write.",
                    "Ningún fallo probado hace perder escrituras confirmadas."},
     .without_failover =
-        {"No crash of the primary led to a failover. If your timers outlast the tested faults, a longer fault can still cause one, and lose writes. ",
-         "Ninguna caída del primario dio lugar a un relevo. Si sus plazos superan los fallos probados, un fallo más largo aún puede causarlo y perder escrituras. "},
+        {"After a crash of the primary, no other server confirmed writes. If your timers outlast the tested faults, a longer fault can still cause a failover, and lose writes. ",
+         "Tras una caída del primario, ningún otro servidor confirmó escrituras. Si sus plazos superan los fallos probados, un fallo más largo aún puede causar un relevo y perder escrituras. "},
     .tested_settings = {"the tested timers", "los plazos probados"}};
 
 /// Neither a long pause nor the defaults excuse a lost write. The failover depends on the phases of two
 /// loops.
-constexpr Rules kDatabaseRules{};
+constexpr Rules kDatabaseRules{.has_brief_commands = true};
 
 constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prevents all loss. ",
                             "Redis replica de forma asíncrona, así que ningún ajuste evita toda pérdida. "},
@@ -131,6 +131,16 @@ constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prev
 const Terms& Database::terms() const { return kDatabaseTerms; }
 const Rules& Database::rules() const { return kDatabaseRules; }
 
+Duration Database::quiet_time(const Blueprint& blueprint) const {
+  // A sentinel ignores failures for so long after a pause.
+  Duration quiet = std::chrono::seconds{30};
+  for (const Group& group : blueprint.scenario.groups)
+    for (const StackEntry& entry : group.stack)
+      if (const auto reaction = reaction_of(entry, group, blueprint.seed))
+        quiet = std::max(quiet, reaction->within);
+  return quiet;
+}
+
 std::vector<std::string> Database::measures(const Study& study) const {
   std::vector<std::string> all{kPromotions,
                                kMedianWrite,
@@ -141,6 +151,7 @@ std::vector<std::string> Database::measures(const Study& study) const {
                                "writes.second-primary",
                                "probe.outage",
                                "two-primaries",
+                               "two-primaries.seconds",
                                "no-primary"};
   if (study.system == kRedis) all.emplace_back(kSplitVotes);
   return all;
@@ -159,6 +170,7 @@ Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Stud
   if (has(kFaultEnded)) outcome.lasted = in_seconds(time(kFaultEnded) - time(kFaultBegan));
   const Duration lost = std::max(time("writes.missing-period"), Duration{1});
   if (has("writes.missing")) outcome.lost = in_seconds(lost);
+  outcome.is_near_miss = has("two-primaries.seconds") && !outcome.lost;
   // The search lengthens plain pauses and cuts to find their limits.
   const bool awaits_repair =
       time("probe.outage") >= kLongestOutage && (fault.must_survive || fault.longest == Duration{0});

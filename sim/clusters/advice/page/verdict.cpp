@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/display.hpp"
+#include "sim/base/invariant.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 
@@ -177,6 +178,31 @@ std::pair<std::string, std::string> hunted_risk(const Advice& advice, const User
 
 Verdict verdict_on(const Advice& advice, std::size_t row, Language language, const ReviewContext& review) {
   return VerdictMaker(advice, row, language, review).make();
+}
+
+std::string first_verdict(const Advice& advice, Language language) {
+  // These give no measured figure, because later runs would contradict it.
+  constexpr Text kFirstHarm{
+      "First result: your settings fail the test “{}”. netsplit now tests remedies.",
+      "Primer resultado: sus ajustes no superan la prueba «{}». netsplit prueba ahora los remedios."},
+      kFirstWarning{
+          "First result: your settings break a rule of the program's manual. netsplit now tests remedies.",
+          "Primer resultado: sus ajustes incumplen una regla del manual del programa. netsplit prueba ahora los remedios."},
+      kFirstMiss{"First result: your settings miss your goal. netsplit now tests remedies.",
+                 "Primer resultado: sus ajustes no cumplen su objetivo. netsplit prueba ahora los remedios."},
+      kNothingYet{
+          "First result: your settings have passed the tests so far. The verdict needs more runs.",
+          "Primer resultado: de momento, sus ajustes superan las pruebas. El veredicto necesita más ejecuciones."};
+  INVARIANT(advice.usual.has_value(), "only a review has a first verdict");
+  if (!rules_of(advice.study).has_resolver) return "";
+  const Wording words(advice, language);
+  const Assessment& own = advice.rows.front();
+  const MainHarms harms = main_harms(advice, 0);
+  const auto stop = own.single_point ? std::optional(own.single_point->fault) : std::nullopt;
+  for (const std::optional<std::size_t>& fault : {harms.split, harms.pause, stop, harms.restart})
+    if (fault) return words(kFirstHarm, words.title(*fault));
+  if (!own.candidate.warning.empty()) return words(kFirstWarning);
+  return words(own.missed.empty() ? kNothingYet : kFirstMiss);
 }
 
 std::string present_verdict(const Advice& advice, Language language) {

@@ -23,6 +23,10 @@ Verdict verdict_on(const Advice& advice, std::size_t row, Language language,
 /// The verdict on the present settings, as plain text. Empty if they have not been run.
 std::string present_verdict(const Advice& advice, Language language);
 
+/// Describes Search::first_advice(). It never calls the settings safe, because more runs can find more.
+/// Empty for a system that gets no verdict.
+std::string first_verdict(const Advice& advice, Language language);
+
 /// Whether the row has a split brain after a restart that the defaults do not have.
 bool has_restart_risk(const Advice& advice, std::size_t row);
 

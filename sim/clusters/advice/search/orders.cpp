@@ -1,6 +1,7 @@
 #include "sim/clusters/advice/search/orders.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/trials.hpp"
@@ -11,8 +12,9 @@ namespace netsplit::advice {
 namespace {
 
 /// Whether the step has no random effect after its end, as lasting loss would.
-bool comes_to_rest(const Step& step) {
+bool comes_to_rest(const Step& step, const Rules& rules) {
   const Verb& verb = step.verb;
+  if (rules.has_brief_commands && std::holds_alternative<verbs::Do>(verb)) return true;
   return step.lasts || std::holds_alternative<verbs::Crash>(verb) ||
          std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb) ||
          std::holds_alternative<verbs::Heal>(verb) || std::holds_alternative<verbs::Pause>(verb) ||
@@ -32,11 +34,26 @@ bool is_at_rest(const Simulation& simulation) {
   return is_well;
 }
 
+/// Returns the totals that count time. One of them grows during a probe's outage, which has no mark.
+std::vector<std::int64_t> counted_times(const Simulation& simulation) {
+  std::vector<std::int64_t> times;
+  for (const MetricInfo& metric : simulation.judge().plan().vocabulary->metrics())
+    if (metric.kind == MetricInfo::Kind::total && metric.unit == Unit::duration)
+      times.push_back(simulation.judge().measured().total(metric.of));
+  return times;
+}
+
 void run_until_rest(Simulation& simulation, SimTime last_step, Duration quiet) {
-  SimTime look = last_step + quiet;
+  SimTime look = last_step + quiet % std::chrono::seconds{1}, calm_since = last_step;
+  simulation.run(~std::uint64_t{0}, last_step);
+  std::vector<std::int64_t> times = counted_times(simulation);
   while (simulation.run(~std::uint64_t{0}, look) == Simulation::State::running) {
     const auto is_recent = [&](const auto& mark) { return mark.second.last + quiet > look; };
-    if (std::ranges::none_of(simulation.tallies(), is_recent) && is_at_rest(simulation)) return;
+    if (const auto before = std::exchange(times, counted_times(simulation)); before != times)
+      calm_since = look;
+    if (look >= calm_since + quiet && std::ranges::none_of(simulation.tallies(), is_recent) &&
+        is_at_rest(simulation))
+      return;
     look += std::chrono::seconds{1};
   }
 }
@@ -45,7 +62,9 @@ batch::Row simulate(Scenario scenario, const RunOrder& order, const Study& study
   const Fault& fault = study.faults[study.trials[order.scenario].fault];
   // Pods come back after minutes without a mark.
   const bool may_end = !order.is_whole && fault.kind != FaultKind::restart && scenario.settles &&
-                       std::ranges::all_of(scenario.timeline, comes_to_rest);
+                       std::ranges::all_of(scenario.timeline, [&](const Step& step) {
+                         return comes_to_rest(step, rules_of(study));
+                       });
   const SimTime last_step{scenario.length - kSpareTime};
   return maker.make(std::move(scenario), order.seed, [&](Simulation& simulation) {
     if (may_end)

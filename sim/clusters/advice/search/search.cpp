@@ -74,6 +74,7 @@ bool Search::advance() {
     return all_done(described(), [&](std::size_t row) { return examine(row); });
   };
   if (stage_ == Stage::full_stop && !time_full_stop()) return false;
+  if (stage_ == Stage::own && !run_own_settings()) return false;
   if (stage_ == Stage::rank && !rank()) return false;
   if (stage_ >= Stage::examine && !(repair() && examine_all())) return false;
   if (stage_ == Stage::remedies && !(add_remedies() && run_shown_faults())) return false;
@@ -96,6 +97,19 @@ bool Search::time_full_stop() {
   for (const std::size_t trial : lab_.trials_of(faults.front()))
     runs.push_back(lab_.runs(row, trial).front());
   measure_full_stop(runs, lab_.advice().study);
+  return true;
+}
+
+/// A review shows a first result from these runs. The defaults can excuse a fault, so they meet it too.
+bool Search::run_own_settings() {
+  const std::optional<std::size_t> usual = lab_.advice().usual;
+  if (!usual) return true;
+  const auto run_defaults = [&](std::size_t f) {
+    return !lab_.row(0).cells[f].has_split_brain() || !rules_of(lab_.study()).excuses_defaults ||
+           lab_.need(*usual, {f}, 1);
+  };
+  if (!lab_.need(0, counted_, 1) || !all_done(counted_, run_defaults)) return false;
+  first_ = lab_.advice();
   return true;
 }
 
@@ -188,7 +202,8 @@ bool Search::examine(std::size_t row) {
     const bool times_failover = lab_.study().faults[f].must_survive && (has_goal || depends_on_phases);
     // Without a goal, the first fault stands for all.
     const bool needs_more = times_failover && depends_on_phases && (f == 0 || has_goal);
-    return !(lab_.row(row).cells[f].varies || times_failover) ||
+    const Cell& cell = lab_.row(row).cells[f];
+    return !(cell.varies || cell.has_near_miss || times_failover) ||
            lab_.need_runs(row, f, (needs_more ? 4 : 1) * kVaryingRuns);
   };
   return all_done(counted_, deepen) && find_limits(lab_, row);
@@ -214,10 +229,14 @@ bool Search::run_shown_faults() {
   const FaultList faults =
       lab_.faults_that([](const Fault& fault) { return fault.is_aside && fault.kind != FaultKind::restart; });
   const Advice& advice = lab_.advice();
-  std::vector<std::size_t> rows = described();
+  const std::vector<std::size_t> in_full = described();
+  std::vector<std::size_t> rows = in_full;
   for (std::size_t r = 0; r < advice.rows.size() && !advice.usual; ++r)
     if (!advice.rows[r].candidate.is_variation) rows.push_back(r);
-  return all_done(rows, [&](std::size_t row) { return lab_.need(row, faults, lab_.seeds()); });
+  return all_done(rows, [&](std::size_t row) {
+    const bool has_lost = !is_exhaustive_ && !lab_.row(row).passes() && std::ranges::count(in_full, row) == 0;
+    return lab_.need(row, faults, has_lost ? 1 : lab_.seeds());
+  });
 }
 
 void Search::finish() {

@@ -36,14 +36,17 @@ class Search {
   void choose(std::size_t row);
   /// Before the end, its rows have the runs so far.
   const Advice& advice() { return lab_.advice(); }
+  /// In a review: the advice when the user's settings had met each fault once. Empty until then.
+  const std::optional<Advice>& first_advice() const { return first_; }
   const std::vector<batch::Row>& plan_rows() const { return lab_.plan_rows(); }
 
  private:
-  enum class Stage : std::uint8_t { full_stop, rank, examine, remedies, done };
+  enum class Stage : std::uint8_t { full_stop, own, rank, examine, remedies, done };
 
   // These return false while runs are missing.
   bool advance();
   bool time_full_stop();
+  bool run_own_settings();
   bool rank();
   bool repair();
   bool examine(std::size_t row);
@@ -67,6 +70,7 @@ class Search {
   /// The advice when the winner was chosen. Later runs favour the winner's faults, so they do not count for
   /// the cost.
   Advice ranked_;
+  std::optional<Advice> first_;
 };
 
 }  // namespace netsplit::advice
