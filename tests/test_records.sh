@@ -10,7 +10,7 @@ inputs_of() {
   local product=(netsplit CMake* sim gui scenarios docs/{courses,examples,jobs,tutorial.json})
   case $1 in
     quick | slow) echo "${product[@]}" tests notebooks docs ./*.md Dockerfile .dockerignore .github .ci ;;  # They check the manual.
-    acceptance) echo "${product[@]}" tests docs/trust/validation.md ;;
+    acceptance) echo "${product[@]}" tests docs/trust/published-values.md ;;
     sanitizers) echo "${product[@]}" tests/{CMakeLists.txt,*.cmake,golden,fuzz,data} ;;
     debian13) echo "${product[@]}" tests Dockerfile .dockerignore docs/docker.md ;;
     packages) echo "${product[@]}" tests notebooks .github docs/extending/{own-project,library}.md ;;

@@ -385,7 +385,7 @@ que basta para repetir el lote: batch VIEJO.sqlite -o NUEVO.sqlite. Un lote
 interrumpido, incluso tras kill -9 o un corte de luz, continúa al repetir la
 orden. Con varias máquinas, cada una ejecuta una parte (--part 0/4). `batch
 status PARTES…` muestra su progreso, y `batch merge PARTES… -o TOTAL.sqlite`
-reúne sus resultados: docs/guides/many-machines.md. Código de salida: 4 si una
+reúne sus resultados: docs/guides/compare.md. Código de salida: 4 si una
 ejecución abortó; si no, 0, sean cuales sean los resultados.
 docs/reference/compare.md describe planes, tablas y vistas.
 
@@ -434,7 +434,7 @@ que basta para repetir el lote: batch VIEJO.sqlite -o NUEVO.sqlite. Un lote
 interrumpido, incluso tras kill -9 o un corte de luz, continúa al repetir la
 orden. Con varias máquinas, cada una ejecuta una parte (--part 0/4). `batch
 status PARTES…` muestra su progreso, y `batch merge PARTES… -o TOTAL.sqlite`
-reúne sus resultados: docs/guides/many-machines.md. Código de salida: 4 si una
+reúne sus resultados: docs/guides/compare.md. Código de salida: 4 si una
 ejecución abortó; si no, 0, sean cuales sean los resultados.
 docs/reference/compare.md describe planes, tablas y vistas.
 
@@ -930,7 +930,7 @@ Uso: ./netsplit review [ARCHIVO…] --nodes N [opciones]
 
 netsplit prueba un catálogo de fallos en un modelo de su clúster. Con ARCHIVO,
 imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué
-empeora (docs/guides/your-cluster.md). Sin ARCHIVO, recomienda unos ajustes
+empeora (docs/guides/clusters.md). Sin ARCHIVO, recomienda unos ajustes
 (docs/guides/clusters.md). ARCHIVO es un application.conf, App.config, vm.args,
 sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf,
 sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los
@@ -986,7 +986,7 @@ Uso: ./netsplit review [ARCHIVO…] --nodes N [opciones]
 
 netsplit prueba un catálogo de fallos en un modelo de su clúster. Con ARCHIVO,
 imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué
-empeora (docs/guides/your-cluster.md). Sin ARCHIVO, recomienda unos ajustes
+empeora (docs/guides/clusters.md). Sin ARCHIVO, recomienda unos ajustes
 (docs/guides/clusters.md). ARCHIVO es un application.conf, App.config, vm.args,
 sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf,
 sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los
@@ -1088,7 +1088,7 @@ ARCHIVO es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta o un
 archivo comprimido de registros, o - para la entrada estándar. Un registro puede
 ser texto, JSON o CSV. netsplit busca los fallos más sencillos cuya ejecución da
 las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían
-cambiado el resultado (docs/guides/your-cluster.md).
+cambiado el resultado (docs/guides/clusters.md).
 
 Opciones
   --config ARCHIVO        usa un application.conf o vm.args (repetible)
@@ -1123,7 +1123,7 @@ ARCHIVO es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta o un
 archivo comprimido de registros, o - para la entrada estándar. Un registro puede
 ser texto, JSON o CSV. netsplit busca los fallos más sencillos cuya ejecución da
 las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían
-cambiado el resultado (docs/guides/your-cluster.md).
+cambiado el resultado (docs/guides/clusters.md).
 
 Opciones
   --config ARCHIVO        usa un application.conf o vm.args (repetible)

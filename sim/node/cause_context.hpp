@@ -1,6 +1,6 @@
 #pragma once
 // The declarations and calls with which a protocol tells `why` about its waits and stored values.
-// All are optional, and none changes a run. See docs/extending/causes.md.
+// All are optional, and none changes a run. See docs/extending/api.md.
 
 #include <cstddef>
 #include <cstdint>

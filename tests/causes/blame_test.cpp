@@ -83,7 +83,7 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
     UNSCOPED_INFO(wrong);
     incomplete.insert(wrong.substr(0, wrong.find(" at ")));
   }
-  // The events of these reasons do not reach a fault that they need; docs/reference/command-details.md lists
+  // The events of these reasons do not reach a fault that they need; docs/reference/report.md lists
   // the kinds. The runs without each fault, which `why` prints first, do name it.
   std::set<std::string> known = {"busy-processor 2", "last-orders 1", "marketplace 2",
                                  "one-mistake-before-a-cut 1", "shop 1"};

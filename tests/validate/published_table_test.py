@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that each value of tests/data/papers.json stands in the table of docs/trust/validation.md, and has not failed there.
+"""Checks that each value of tests/data/papers.json stands in the table of docs/trust/published-values.md, and has not failed there.
 
 `validate --quick` leaves out the long experiments. A changed value therefore needs a new table from the full command.
 """
@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGE = ROOT / "docs/trust/validation.md"
+PAGE = ROOT / "docs/trust/published-values.md"
 
 
 def table_entries():
@@ -54,7 +54,7 @@ if __name__ == "__main__":
     if problems:
         print(
             *problems,
-            "If the values are right, renew the table: ./netsplit validate --markdown docs/trust/validation.md",
+            "If the values are right, renew the table: ./netsplit validate --markdown docs/trust/published-values.md",
             sep="\n",
         )
     print(f"{passed} passed, {len(problems)} failed")

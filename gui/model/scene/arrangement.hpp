@@ -1,5 +1,5 @@
 #pragma once
-// The one rule that places the cards of every scene. docs/developing/decisions/0016-scenes.md explains it.
+// The one rule that places the cards of every scene. docs/developing/decisions/README.md explains it.
 
 #include <cstdint>
 #include <vector>

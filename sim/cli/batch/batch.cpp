@@ -124,14 +124,14 @@ Command batch_command() {
       "OLD.sqlite -o NEW.sqlite. An interrupted batch, even after kill -9 or a power cut, continues "
       "when you repeat the command. On several machines, each one runs a part (--part 0/4). `batch "
       "status PARTS…` shows their progress, and `batch merge PARTS… -o ALL.sqlite` joins their "
-      "results: docs/guides/many-machines.md. Exit code: 4 if a run crashed, otherwise 0, whatever the "
+      "results: docs/guides/compare.md. Exit code: 4 if a run crashed, otherwise 0, whatever the "
       "expectations. docs/reference/compare.md describes plans, tables and views.",
       "El archivo de resultados tiene una fila por ejecución, con sus métricas y los resultados de sus "
       "expectativas. Contiene además los escenarios y el plan, así que basta para repetir el lote: "
       "batch VIEJO.sqlite -o NUEVO.sqlite. Un lote interrumpido, incluso tras kill -9 o un corte de "
       "luz, continúa al repetir la orden. Con varias máquinas, cada una ejecuta una parte (--part "
       "0/4). `batch status PARTES…` muestra su progreso, y `batch merge PARTES… -o TOTAL.sqlite` reúne "
-      "sus resultados: docs/guides/many-machines.md. Código de salida: 4 si una ejecución abortó; si no, 0, "
+      "sus resultados: docs/guides/compare.md. Código de salida: 4 si una ejecución abortó; si no, 0, "
       "sean cuales sean los resultados. docs/reference/compare.md describe planes, tablas y vistas."};
   command.flags = batch_flags();
   command.common_flags = {"--over",   "--seeds", "--set",  "--variant", "--part",

@@ -19,7 +19,7 @@ std::string details_text(const Advice& advice, const batch::Prepared& prepared, 
 /// The matrix of faults and candidates as a table.
 batch::Grid matrix_grid(const Advice& advice, Language language);
 
-/// docs/reference/cluster-advice.md lists the keys.
+/// docs/reference/review.md lists the keys.
 Json advice_json(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
                  Language language);
 

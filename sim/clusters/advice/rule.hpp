@@ -1,6 +1,6 @@
 #pragma once
 // The rule that chooses a setting for a cluster: safety, no single point of failure, the goal, restarts, the
-// least outage, and defaults in a near tie. docs/reference/cluster-advice.md defines it.
+// least outage, and defaults in a near tie. docs/reference/review.md defines it.
 
 #include <cstdint>
 #include <optional>

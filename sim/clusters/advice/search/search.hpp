@@ -1,6 +1,6 @@
 #pragma once
 // Finds the advice for a study in stages, without running its whole grid. It hands out runs and takes their
-// results. It starts no process and opens no file. docs/reference/cluster-advice.md describes the stages.
+// results. It starts no process and opens no file. docs/reference/review.md describes the stages.
 
 #include "sim/clusters/advice/search/lab.hpp"
 
