@@ -114,6 +114,10 @@ void ValueParser::unexpected(const Text& sentence) const {
   UserText hint;
   for (const auto& [foreign, ours] : kForeign)
     if (token_.text == foreign) hint = say(sentence::claim_write, in_quotes(ours));
+  constexpr Text kNoDivision{
+      "write a ratio as a share. An error rate is: request.not-ok < 1% of request.invoked",
+      "escriba el cociente como proporción. Una tasa de errores es: request.not-ok < 1% of request.invoked"};
+  if (token_.text.starts_with('/')) hint = say(kNoDivision);
   if (const std::string_view word = unquoted(text_, token_.offset); !word.empty())
     hint = say(kClaimNoQuotes, word);
   if (is(Kind::end)) stop_at(token_.offset, say(sentence, sentence::claim_end));
