@@ -116,6 +116,7 @@ declare_test(labs.java.seeds sweeps NEEDS default-jdk-headless ${stages} 20 Java
 declare_test(labs.seeds sweeps ${stages} 20 Solutions)
 declare_test(labs.rules.seeds sweeps ${stages} 20 Mistakes)
 declare_test(labs.marks slow FOLDER labs BUILDS netsplit NEEDS elixir default-jdk-headless bubblewrap COMMAND Python3::Interpreter "${tests}/labs/marks_test.py" ${program})
+declare_test(manual slow FOLDER systems NEEDS mkdocs chromium COMMAND Python3::Interpreter "${tests}/systems/manual_test.py")
 declare_test(hunt.bugs sweeps FOLDER hunt BUILDS netsplit COMMAND Python3::Interpreter "${tests}/hunt/bugs_test.py" ${program})
 set(storms FOLDER storms BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/storms/recovery_test.py" ${program})
 declare_test(storms.recovery slow ${storms} 8)

@@ -23,7 +23,7 @@ jobs:
             build/package/*.deb
             build/web/netsplit-engine.js
       # The site in the portable archive opens from a disk, so it has no labs.
-      - run: ./netsplit page --app --python -o site
+      - run: ./netsplit page --app --python --manual -o site
       - uses: actions/upload-pages-artifact@v4
         with:
           path: site

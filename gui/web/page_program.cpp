@@ -17,6 +17,7 @@
 #include "gui/page/course/index_page.hpp"
 #include "gui/page/embedded_assets.hpp"
 #include "gui/web/page_writer.hpp"
+#include "sim/base/invariant.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/course/course.hpp"
@@ -321,6 +322,37 @@ gui::NamedTexts pyodide_files() {
   return files;
 }
 
+/// Returns the site that sim/install/manual/build.py has written.
+fs::path built_manual() {
+  constexpr Text kNoManual{
+      "this needs the built manual. In netsplit's sources, run `sim/install/manual/build.py FOLDER`, and set NETSPLIT_MANUAL to that folder",
+      "hace falta el manual generado. En las fuentes de netsplit, ejecute `sim/install/manual/build.py CARPETA` y ponga esa carpeta en NETSPLIT_MANUAL"};
+  const char* const folder = std::getenv("NETSPLIT_MANUAL");
+  if (std::error_code none; folder == nullptr || !fs::exists(fs::path(folder) / "search/sections.js", none))
+    throw BadInput("--manual", say(kNoManual));
+  return folder;
+}
+
+/// Copies the manual into a written application, and links it in the headers of the main pages.
+void add_manual(const fs::path& manual, const fs::path& folder, bool has_labs) {
+  for (const auto& entry : fs::recursive_directory_iterator(manual)) {
+    if (entry.is_directory()) continue;
+    const fs::path copy = folder / "manual" / fs::relative(entry.path(), manual);
+    make_folder(copy.parent_path());
+    write_file(copy.string(), read_whole(entry.path().string()));
+  }
+  std::vector<fs::path> pages{kStartFile, "scenarios.html", "run.html", "course/index.html"};
+  if (has_labs) pages.emplace_back("labs.html");
+  for (const fs::path& name : pages) {
+    std::string page = read_whole((folder / name).string());
+    const std::size_t end = page.find("</header>");
+    INVARIANT(end != std::string::npos, "each main page has a header");
+    page.insert(end, fmt::format(R"(<a id="manual" href="{}manual/index.html" target="_blank">Manual</a>)",
+                                 name.has_parent_path() ? "../" : ""));
+    write_file((folder / name).string(), page);
+  }
+}
+
 int write_app(const Arguments& arguments, const Terminal& terminal) {
   constexpr Text kNeedsEngine{
       "the application needs the simulator for browsers (docs/install.md). It cannot be recorded, or run your own protocols",
@@ -335,6 +367,7 @@ int write_app(const Arguments& arguments, const Terminal& terminal) {
   const course::Course course = course_in(file, arguments, terminal);
   const fs::path folder = arguments.value("--output").value_or("site");
   const bool has_labs = arguments.has("--python");
+  const fs::path manual = arguments.has("--manual") ? built_manual() : fs::path();
   gui::NamedTexts files = has_labs ? pyodide_files() : gui::NamedTexts{};
   if (has_labs) files.merge(gui::lab_files(course, terminal.language));
   own_start_page(folder, gui::kAppScriptFile);
@@ -363,6 +396,7 @@ int write_app(const Arguments& arguments, const Terminal& terminal) {
   if (has_labs) make_folder(folder / "pyodide");
   files.merge(gui::app_files(shelves, scenarios, example, course, has_labs, terminal.language));
   for (const auto& [name, text] : files) write_file((folder / name).string(), text);
+  if (!manual.empty()) add_manual(manual, folder, has_labs);
   print(terminal, format(terminal.language, kOpenApp, (folder / kStartFile).string()));
   return exit_code::as_stated;
 }
@@ -371,8 +405,9 @@ int write_pages(const Arguments& arguments, const Terminal& terminal) {
   constexpr Text kNothingNamed{"name a scenario or a course, or add --app",
                                "indique un escenario o un curso, o añada --app"};
   if (arguments.has("--app")) return write_app(arguments, terminal);
-  if (arguments.has("--python"))
-    throw BadInput("--python", say(Text{"this flag needs --app", "esta opción necesita --app"}));
+  for (const char* flag : {"--python", "--manual"})
+    if (arguments.has(flag))
+      throw BadInput(flag, say(Text{"this flag needs --app", "esta opción necesita --app"}));
   if (arguments.words().empty()) throw BadInput("page", say(kNothingNamed));
   for (const std::string& word : arguments.words()) {
     const std::string file = course::find_course(word);

@@ -149,8 +149,14 @@ function nativeReport(...words) {
 
 async function main() {
   assert.equal(spawnSync(path.join(home, "sim/install/pyodide.sh"), [process.env.NETSPLIT_PYODIDE], { stdio: "inherit" }).status, 0);
-  const written = call("page", "--app", "--python", path.join(home, "tests/data/class"), "-o", path.join(there, "site"));
+  process.env.NETSPLIT_MANUAL = path.join(there, "manual");
+  assert.equal(spawnSync(path.join(home, "sim/install/manual/build.py"), [process.env.NETSPLIT_MANUAL], { stdio: "inherit" }).status, 0);
+  const written = call("page", "--app", "--python", "--manual", path.join(home, "tests/data/class"), "-o", path.join(there, "site"));
   assert.equal(written.status, 0, written.stderr);
+  for (const name of ["index.html", "labs.html", "course/index.html"]) {
+    const page = path.join(there, "site", name), [, manual] = /id="manual" href="(.*?)"/.exec(fs.readFileSync(page, "utf8"));
+    assert.ok(fs.existsSync(path.join(page, "..", manual)), name);
+  }
   await Promise.all([server, other].map((one) => once(one.listen(0, "127.0.0.1"), "listening")));
   assert.match(await dropSheetOnDisk(), /^week-1: Ana Ruiz #assignment=open&lang=e.$/);
   const dropped = (file) => [path.basename(file), fs.readFileSync(file, "base64")];
