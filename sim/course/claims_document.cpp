@@ -15,10 +15,10 @@ namespace netsplit::course {
 namespace {
 
 constexpr Text kClaimsHead{
-    "# {0}: statements and figures\n\n"
+    "# {0}: statements and figures (generated)\n\n"
     "{1} generates this page. The course makes {2} {2:statement|statements}, and a run gives a figure for {3} of them.\n"
     "{5} measures and prints the figure of statement N. {4} measures every figure again.\n",
-    "# {0}: afirmaciones y cifras\n\n"
+    "# {0}: afirmaciones y cifras (página generada)\n\n"
     "Esta página se genera con {1}. El curso hace {2} {2:afirmación|afirmaciones}, y {3} tienen una cifra medida en una ejecución.\n"
     "{5} mide e imprime la cifra de la afirmación N. {4} vuelve a medir todas las cifras.\n"};
 constexpr Text kClaimsColumns{"| # | statement | verdict | run | figure |",

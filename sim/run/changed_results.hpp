@@ -1,5 +1,5 @@
 #pragma once
-// The corrections that have changed fingerprints between releases. docs/trust/compatibility.md has the same
+// The corrections that have changed fingerprints between releases. CHANGELOG.md has the same
 // list.
 
 #include <cstdint>
