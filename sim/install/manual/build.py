@@ -4,6 +4,7 @@
 The site has docs/, the pages of the protocols, and each file that they link to.
 """
 
+import html
 import json
 import os
 import re
@@ -106,6 +107,8 @@ def navigation(protocols: list[Path]) -> list[dict[str, list[str]]]:
 def write_sections(search: Path) -> None:
     """A page on a disk can neither fetch JSON nor start a worker, so MkDocs's index becomes a script."""
     entries = json.loads((search / "search_index.json").read_text("utf-8"))["docs"]
+    for entry in entries:
+        entry["title"] = html.unescape(entry["title"]).replace("`", "")
     titles = {entry["location"]: entry["title"] for entry in entries}
     sections = [entry | {"page": titles[entry["location"].partition("#")[0]]} for entry in entries if "#" in entry["location"]]
     (search / "sections.js").write_text(f"globalThis.manualSections = {json.dumps(sections)};\n", "utf-8")

@@ -6,10 +6,28 @@
   /** @type {{lunr: any, manualSections: Section[]}} */
   const { lunr, manualSections: sections } = /** @type {any} */ (globalThis);
   const MOST_RESULTS = 20, EXCERPT_WORDS = 36;
-  /** These pages mention many topics without explaining them. */
-  const LISTS = /^(index|CHANGELOG|teaching\/statements|es\/afirmaciones|trust\/published-values|reference\/scenarios)\.html|^developing\//;
+  /** The weight of a page. Lists mention many topics without explaining them. @type {[RegExp, number][]} */
+  const WEIGHTS = [
+    [/^(index|CHANGELOG|teaching\/statements|trust\/published-values)\.html|^(developing|tests)\//, 0.5],
+    [/^(sim|scenarios)\/|^(es\/afirmaciones|reference\/(scenarios|metrics|glossary))\.html/, 0.8],
+    [/^how-do-i\.html/, 1.25], [/^(guides|teaching)\//, 1.1], [/./, 1],
+  ];
+  /** A word also finds the others of its group, with less weight. */
+  const SYNONYMS = [
+    "partition split cut isolate disconnect", "crash kill die dies", "fault failure outage", "latency delay lag rtt",
+    "loss lose lost drop", "pause freeze hang stall gc", "restart reboot", "skew drift", "config configuration settings conf",
+    "option flag parameter", "node member server host machine", "leader primary master", "replica standby follower",
+    "postgres postgresql patroni", "kubernetes k8s", "akka pekko", "zone region datacenter datacentre az site",
+    "ci pipeline jenkins gitlab", "assert assertion expectation invariant", "reproduce repeat deterministic determinism",
+    "plot chart graph", "picture image screenshot png", "video animation gif", "gui window", "save export",
+    "grade mark score", "homework assignment", "submit submission hand", "cheat copy plagiarism", "skeleton starter template",
+    "custom own", "persist durable", "cite citation", "license licence", "color colour", "embed publish", "create make write new", "maximum max limit largest", "mac macos", "sudo root admin", "uninstall remove clean",
+    "deploy deployment rollout", "format layout", "speed performance fast", "nota calificar calificacion corregir",
+    "alumno estudiante", "instalar instalacion",
+  ];
+  const SYNONYM_WEIGHT = 0.7;
   /** lunr's own list would drop commands and keys, such as `why`, `after` and `every`. */
-  const STOP_WORDS = new Set("a an and are as be can do does how i in is it my of on the to what with como de del el en la las los que un una y".split(" "));
+  const STOP_WORDS = new Set("a an and are as be between by can do does from how i in is it me my of on should the to use using what which with como con para por de del el en la las los que un una y".split(" "));
 
   /** @type {Map<string, string>} */
   const stems = new Map();
@@ -31,19 +49,36 @@
   for (const one of documents) builder.add(one);
   const index = builder.build();
 
+  const groups = SYNONYMS.map(termsOf);
+  /** @param {string} term @returns {string[]} */
+  const withSynonyms = (term) => [term, ...groups.filter((group) => group.includes(term)).flat()];
+
+  /** Scores the sections that have the term or a synonym. An unknown term may be unfinished or mistyped.
+   * @param {string} term @returns {Map<number, number>} */
+  function scoresOf(term) {
+    const scores = new Map(), isUnknown = !(term in index.invertedIndex) && withSynonyms(term).length === 1;
+    for (const word of withSynonyms(term)) {
+      const hits = index.query((/** @type {any} */ query) => {
+        query.term(isUnknown ? `${word}*` : word);
+        if (isUnknown && word.length > 4) query.term(word, { editDistance: 1 });
+      });
+      for (const { ref, score } of hits)
+        scores.set(Number(ref), Math.max(scores.get(Number(ref)) ?? 0, score * (word === term ? 1 : SYNONYM_WEIGHT)));
+    }
+    return scores;
+  }
+
   /** Prefers a section that has all terms, and has them in their order. @param {string[]} terms @returns {Section[]} */
   function find(terms) {
-    const pairs = terms.slice(1).map((term, i) => ` ${terms[i]} ${term} `);
-    const hits = index.query((/** @type {any} */ query) => {
-      for (const term of terms) query.term(term in index.invertedIndex ? term : `${term}*`);
+    const pairs = terms.slice(1).map((term, i) => ` ${terms[i]} ${term} `), byTerm = terms.map(scoresOf);
+    const hits = documents.map(({ id, title, text }) => {
+      const scores = byTerm.map((all) => all.get(id)).filter(Boolean), words = ` ${title.join(" ")} ${text.join(" ")} `;
+      const [, weight] = WEIGHTS.find(([pages]) => pages.test(sections[id].location));
+      const order = 1 + pairs.filter((pair) => words.includes(pair)).length / terms.length;
+      // The root keeps one rare word from outweighing all others.
+      return { id, score: text.length && scores.reduce((sum, one) => sum + Math.sqrt(one), 0) ** 2 * order * weight };
     });
-    for (const hit of hits) {
-      const { title, text } = documents[hit.ref], all = ` ${title.join(" ")} ${text.join(" ")} `;
-      hit.score *= Math.min(Object.keys(hit.matchData.metadata).length, terms.length);
-      hit.score *= 1 + pairs.filter((pair) => all.includes(pair)).length / terms.length;
-      if (LISTS.test(sections[hit.ref].location) || !text.length) hit.score /= 2;
-    }
-    return hits.sort((a, b) => b.score - a.score).map((hit) => sections[hit.ref]);
+    return hits.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score).map(({ id }) => sections[id]);
   }
 
   /** @param {string} tag @param {...(string | Node)} content @returns {HTMLElement} */
@@ -70,7 +105,7 @@
     document.getElementById("results").replaceChildren(...found.map(({ location, page, title, text }) => {
       const link = make("a", page === title ? page : `${page} › ${title}`);
       link.setAttribute("href", location);
-      return make("li", link, excerpt(text, terms));
+      return make("li", link, excerpt(text, terms.flatMap(withSynonyms)));
     }));
   }
 
