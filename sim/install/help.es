@@ -1231,6 +1231,7 @@ Opciones
                           replay, todos los escenarios y un curso
   --python                con --app: añade las prácticas en Python. Necesitan un
                           servidor web
+  --manual                con --app: añade el manual, con buscador
   --at MOMENTO            abre la lección en ese momento: 45s
   --recorded              escribe una página más pequeña, que reproduce la
                           ejecución sin poder cambiarla

@@ -23,7 +23,7 @@
     "grade mark score", "homework assignment", "submit submission hand", "cheat copy plagiarism", "skeleton starter template",
     "custom own", "persist durable", "cite citation", "license licence", "color colour", "embed publish", "create make write new", "maximum max limit largest", "mac macos", "sudo root admin", "uninstall remove clean",
     "deploy deployment rollout", "format layout", "speed performance fast", "nota calificar calificacion corregir",
-    "alumno estudiante", "instalar instalacion",
+    "reduce minimize minimise shrink", "alumno estudiante", "instalar instalacion",
   ];
   const SYNONYM_WEIGHT = 0.7;
   /** lunr's own list would drop commands and keys, such as `why`, `after` and `every`. */
