@@ -116,7 +116,7 @@ if(EMSCRIPTEN)
 endif()
 
 # Writes pages. A program of its own, as the window is: the others need nothing of what it draws.
-add_library(netsplit_page_cli OBJECT web/page_program.cpp)
+add_library(netsplit_page_cli OBJECT web/page_program.cpp web/site_files.cpp)
 target_link_libraries(netsplit_page_cli PUBLIC netsplit_gui_model PRIVATE CLI11::CLI11)
 target_compile_options(netsplit_page_cli PRIVATE ${least_optimised})
 use_precompiled(simulation netsplit_page_cli)

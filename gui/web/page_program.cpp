@@ -4,8 +4,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -17,7 +15,7 @@
 #include "gui/page/course/index_page.hpp"
 #include "gui/page/embedded_assets.hpp"
 #include "gui/web/page_writer.hpp"
-#include "sim/base/invariant.hpp"
+#include "gui/web/site_files.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/course/course.hpp"
@@ -31,10 +29,8 @@ namespace fs = std::filesystem;
 constexpr Text kNoEngine{
     "there is no netsplit-engine.js here: pages play the recorded run but cannot change it",
     "aquí no hay netsplit-engine.js: las páginas reproducen la ejecución grabada y no pueden cambiarla"};
-constexpr Text kUnreadable{"this file cannot be read", "no se puede leer este archivo"};
 constexpr Text kNotAFolder{"several scenarios need a folder, and this is a file",
                            "varios escenarios necesitan una carpeta, y esto es un archivo"};
-constexpr Text kFolderNotMade{"this folder cannot be created: {}", "no se puede crear esta carpeta: {}"};
 constexpr Text kAnotherStart{"this start page does not belong to netsplit",
                              "esta página de inicio no es de netsplit"};
 constexpr Text kAnotherStartHint{"use a separate folder", "use una carpeta aparte"};
@@ -58,14 +54,6 @@ constexpr Text kNotForCourseHint{
     "quite la opción; cada lección tiene sus propios \"variant\", \"set\" y \"seed\" en el archivo del curso"};
 constexpr Text kBesideTeacherNotes{"this folder also contains teacher.json: do not publish that file",
                                    "esta carpeta también contiene teacher.json: no publique ese archivo"};
-
-constexpr const char* kStartFile = "index.html";
-
-std::string read_whole(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  if (!in || fs::is_directory(path)) throw BadInput(path, say(kUnreadable));
-  return {std::istreambuf_iterator<char>(in), {}};
-}
 
 /// The script netsplit-engine.js; empty if there is none.
 std::string engine_for(const Arguments& arguments, const Terminal& terminal) {
@@ -109,13 +97,6 @@ std::vector<gui::StartShelf> shelves_of(const std::vector<std::string>& files) {
   std::vector<gui::StartShelf> shelves = gui::start_shelves(places);
   if (!own.entries.empty()) shelves.push_back(std::move(own));
   return shelves;
-}
-
-/// Throws BadInput.
-void make_folder(const fs::path& folder) {
-  std::error_code error;
-  fs::create_directories(folder, error);
-  if (error) throw BadInput(folder.string(), say(kFolderNotMade, error.message()));
 }
 
 /// The folder's start page; empty if it has none. Throws BadInput unless that page loads `script`.
@@ -303,54 +284,6 @@ int write_course(const std::string& file, const Arguments& arguments, const Term
   if (code == exit_code::as_stated && !script.empty())
     write_file((folder / gui::kEngineFile).string(), script);
   return code;
-}
-
-/// Reads the files that a site needs from Pyodide's npm package.
-gui::NamedTexts pyodide_files() {
-  constexpr Text kNoPyodide{
-      "this needs Pyodide. Run `npm install pyodide@0.29.3`, and set NETSPLIT_PYODIDE to node_modules/pyodide",
-      "hace falta Pyodide. Ejecute `npm install pyodide@0.29.3` y ponga node_modules/pyodide en NETSPLIT_PYODIDE"};
-  const char* const folder = std::getenv("NETSPLIT_PYODIDE");
-  gui::NamedTexts files;
-  // package.json names the licence and the address of the sources.
-  for (const std::string name : {"pyodide.js", "pyodide.asm.js", "pyodide.asm.wasm", "pyodide-lock.json",
-                                 "python_stdlib.zip", "package.json"}) {
-    if (std::error_code none; folder == nullptr || !fs::is_regular_file(fs::path(folder) / name, none))
-      throw BadInput("--python", say(kNoPyodide));
-    files["pyodide/" + name] = read_whole((fs::path(folder) / name).string());
-  }
-  return files;
-}
-
-/// Returns the site that sim/install/manual/build.py has written.
-fs::path built_manual() {
-  constexpr Text kNoManual{
-      "this needs the built manual. In netsplit's sources, run `sim/install/manual/build.py FOLDER`, and set NETSPLIT_MANUAL to that folder",
-      "hace falta el manual generado. En las fuentes de netsplit, ejecute `sim/install/manual/build.py CARPETA` y ponga esa carpeta en NETSPLIT_MANUAL"};
-  const char* const folder = std::getenv("NETSPLIT_MANUAL");
-  if (std::error_code none; folder == nullptr || !fs::exists(fs::path(folder) / "search/sections.js", none))
-    throw BadInput("--manual", say(kNoManual));
-  return folder;
-}
-
-/// Copies the manual into a written application, and links it in the headers of the main pages.
-void add_manual(const fs::path& manual, const fs::path& folder, bool has_labs) {
-  for (const auto& entry : fs::recursive_directory_iterator(manual)) {
-    if (entry.is_directory()) continue;
-    const fs::path copy = folder / "manual" / fs::relative(entry.path(), manual);
-    make_folder(copy.parent_path());
-    write_file(copy.string(), read_whole(entry.path().string()));
-  }
-  std::vector<fs::path> pages{kStartFile, "scenarios.html", "run.html", "course/index.html"};
-  if (has_labs) pages.emplace_back("labs.html");
-  for (const fs::path& name : pages) {
-    std::string page = read_whole((folder / name).string());
-    const std::size_t end = page.find("</header>");
-    INVARIANT(end != std::string::npos, "each main page has a header");
-    page.insert(end, fmt::format(R"(<a id="manual" href="{}manual/index.html" target="_blank">Manual</a>)",
-                                 name.has_parent_path() ? "../" : ""));
-    write_file((folder / name).string(), page);
-  }
 }
 
 int write_app(const Arguments& arguments, const Terminal& terminal) {

@@ -205,20 +205,6 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
     node_ended_ = !run.nodes.is_up(node);
 }
 
-/// The node goes down, as its handler wants, and comes back by itself if the handler says when.
-void Calls::apply_exit(const Parts& parts, const Effect& e, NodeId node, LayerId layer) {
-  RunState& run = parts.run;
-  if (run.is_watched())
-    run.tell({.kind = RecordKind::exited, .layer = layer, .event = run.current, .node = node, .a = e.a});
-  const LocalTime back = run.nodes.local(node, run.scheduler.now()) + Duration{e.a};
-  run.layer(layer).supervises ? parts.above.crash(node) : parts.above.end_process(node, true);
-  node_ended_ = true;
-  if (e.a < 0 || run.nodes.is_up(node)) return;
-  const SimTime at = run.nodes.has_clocks() ? run.nodes.clock(node).when(back, run.scheduler.now())
-                                            : run.scheduler.now() + Duration{e.a};
-  run.scheduler.schedule(at, pack(EventKind::restart, 0, kNoLayer), node, run.nodes.incarnation(node));
-}
-
 void Calls::apply_arm(RunState& run, const Effect& e, NodeId node, LayerId layer) {
   INVARIANT(e.a >= 0, Text{"a timer armed for the past", "un temporizador armado para el pasado"});
   const LocalTime now = run.nodes.local(node, run.scheduler.now());

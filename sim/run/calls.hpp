@@ -143,7 +143,6 @@ class Calls {
   /// The effects of on_configured, without those on timers that go on (kept_timers.cpp).
   [[gnu::cold]] std::vector<Effect> without_needless_restarts(RunState& run, const Frame& frame,
                                                               std::size_t parameter);
-  void apply_exit(const Parts& parts, const Effect& effect, NodeId node, LayerId layer);
   void apply_arm(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   void apply_disarm(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   /// Voids all timers of one layer of a node.
@@ -179,6 +178,7 @@ class Calls {
     std::uint16_t height = 0;
     bool is_delayed = false;
   };
+  void apply_exit(const Parts& parts, const Effect& effect, NodeId node, LayerId layer);
   void begin_shutdown(RunState& run, NodeId node, LayerId by);
   void queue_next_leave(const RunState& run, NodeId node);
   void continue_shutdown(const Parts& parts, NodeId node);

@@ -6,7 +6,8 @@
   /** @type {{lunr: any, manualSections: Section[]}} */
   const { lunr, manualSections: sections } = /** @type {any} */ (globalThis);
   const MOST_RESULTS = 20, EXCERPT_WORDS = 36;
-  /** The weight of a page. Lists mention many topics without explaining them. @type {[RegExp, number][]} */
+  /** The weight of a page. Lists mention many topics without explaining them.
+   * @type {[RegExp, number][]} */
   const WEIGHTS = [
     [/^(index|CHANGELOG|teaching\/statements|trust\/published-values)\.html|^(developing|tests)\//, 0.5],
     [/^(sim|scenarios)\/|^(es\/afirmaciones|reference\/(scenarios|metrics|glossary))\.html/, 0.8],
