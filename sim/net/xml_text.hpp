@@ -12,8 +12,8 @@
 #include "sim/net/graphml.hpp"
 
 namespace pugi {
-class xml_document;
-class xml_node;
+class xml_document;  // NOLINT(readability-identifier-naming)
+class xml_node;      // NOLINT(readability-identifier-naming)
 }  // namespace pugi
 
 namespace netsplit {
