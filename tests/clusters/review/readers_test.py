@@ -212,7 +212,7 @@ class Verdicts(Reviews):
         self.assertEqual((former["safe"], former["fix"][1:]), (False, ["synchronous_mode: true"]))
 
     def test_a_timer_that_outlasts_the_faults_is_suspected(self):
-        self.assertIn("led to a failover", self.review("a.yml", "crash.json", a__yml="ttl: 200\nloop_wait: 10\n")["text"])
+        self.assertIn("no other server", self.review("a.yml", "crash.json", a__yml="ttl: 200\nloop_wait: 10\n")["text"])
 
     def test_a_rare_loss_has_its_remedy_and_a_manual_failover_its_price(self):
         self.assertEqual(self.review("quorum.yml", "agent-dies.json")["risks"][0]["removed-by"], "synchronous_mode = true")
