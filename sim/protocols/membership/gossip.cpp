@@ -52,13 +52,12 @@ std::size_t words_for(std::size_t members) { return (members + 63) / 64; }
 }  // namespace
 
 Gossip::Gossip(Members members, Reachability reachability, VectorClock version, Tombstones tombstones)
-    : members_(Shared<Members>(std::move(members))),
-      reachability_(std::move(reachability)),
-      version_(std::move(version)),
-      tombstones_(std::move(tombstones)),
-      seen_(words_for(this->members().size()), 0) {}
+    : parts_(Parts{Shared<Shared<Members>>(Shared(std::move(members))), Shared(std::move(reachability)),
+                   Shared(std::move(version)), Shared(std::move(tombstones))}) {
+  keep_seen({});
+}
 
-bool Gossip::has_tombstone(const UniqueAddress& id) const { return has(*tombstones_, id); }
+bool Gossip::has_tombstone(const UniqueAddress& id) const { return has(tombstones(), id); }
 
 bool Gossip::is_multi_dc() const {
   return std::any_of(members().begin(), members().end(),
@@ -84,19 +83,19 @@ bool Gossip::is_seen_by(const UniqueAddress& id) const {
 
 std::size_t Gossip::seen_count() const {
   std::size_t count = 0;
-  for (const std::uint64_t word : seen_) count += static_cast<std::size_t>(std::popcount(word));
+  for (const std::uint64_t word : parts_->seen) count += static_cast<std::size_t>(std::popcount(word));
   return count;
 }
 
 std::uint64_t Gossip::seen_digest() const {
-  if (seen_digest_) return *seen_digest_;
+  if (parts_->seen_digest) return *parts_->seen_digest;
   std::uint64_t digest = 0;
   for (std::size_t i = 0; i < members().size(); ++i) {
     if (!is_seen_by(i)) continue;
     const UniqueAddress& id = members()[i].id;
     digest = combine(digest, combine(id.node.value, static_cast<std::uint64_t>(id.uid)));
   }
-  seen_digest_ = digest;
+  parts_->seen_digest = digest;
   return digest;
 }
 
@@ -107,12 +106,20 @@ AddressSet Gossip::seen() const {
   return seen;
 }
 
+std::vector<std::uint64_t>& Gossip::edit_seen() {
+  Parts& parts = parts_.edit();
+  parts.seen_digest.reset();
+  return parts.seen;
+}
+
+Members& Gossip::edit_members() { return parts_.edit().members.edit().edit(); }
+
 void Gossip::keep_seen(const AddressSet& seen) {
-  seen_digest_.reset();
-  seen_.assign(words_for(members().size()), 0);
+  std::vector<std::uint64_t>& bits = edit_seen();
+  bits.assign(words_for(members().size()), 0);
   for (const UniqueAddress& id : seen) {
     const std::size_t position = position_of(id);
-    if (position != members().size()) seen_[position / 64] |= std::uint64_t{1} << position % 64;
+    if (position != members().size()) bits[position / 64] |= std::uint64_t{1} << position % 64;
   }
 }
 
@@ -123,7 +130,7 @@ Gossip Gossip::changed_by(const UniqueAddress& self) const {
 }
 
 void Gossip::stamp(const UniqueAddress& self) {
-  version_.edit().increment(self);
+  parts_.edit().version.edit().increment(self);
   keep_seen({self});
 }
 
@@ -131,17 +138,15 @@ Gossip Gossip::with_seen(const UniqueAddress& id) const {
   INVARIANT(has_member(id), "only members can have seen a gossip");
   const std::size_t position = position_of(id);
   Gossip seen = *this;
-  if (is_seen_by(position)) return seen;
-  seen.seen_digest_.reset();
-  seen.seen_[position / 64] |= std::uint64_t{1} << position % 64;
+  if (!is_seen_by(position)) seen.edit_seen()[position / 64] |= std::uint64_t{1} << position % 64;
   return seen;
 }
 
 Gossip Gossip::with_seen_of(const Gossip& other) const {
   Gossip seen = *this;
-  if (members_ == other.members_) {
-    for (std::size_t w = 0; w < seen_.size(); ++w) seen.seen_[w] |= other.seen_[w];
-    if (seen.seen_ != seen_) seen.seen_digest_.reset();
+  if (parts_->members == other.parts_->members) {
+    for (std::size_t w = 0; w < parts_->seen.size(); ++w)
+      if (const std::uint64_t added = other.parts_->seen[w] & ~parts_->seen[w]) seen.edit_seen()[w] |= added;
   } else {
     seen.keep_seen(set_union(this->seen(), other.seen()));
   }
@@ -157,14 +162,14 @@ Gossip Gossip::seen_by_nobody() const {
 Gossip Gossip::with_member(const Member& member) const {
   Gossip changed = *this;
   const AddressSet seen = this->seen();
-  put(changed.members_.edit().edit(), member);
+  put(changed.edit_members(), member);
   changed.keep_seen(seen);
   return changed;
 }
 
 Gossip Gossip::with_updates(const Members& updates) const {
   Gossip changed = *this;
-  Members& members = changed.members_.edit().edit();
+  Members& members = changed.edit_members();
   for (const Member& update : updates) {
     Member* member = find(members, update.id);
     INVARIANT(member != nullptr, "an update of somebody who is no member");
@@ -177,17 +182,16 @@ Gossip Gossip::with_updates(const Members& updates) const {
 
 Gossip Gossip::with_reachability(Reachability reachability) const {
   Gossip changed = *this;
-  changed.reachability_ = Shared<Reachability>(std::move(reachability));
+  changed.parts_.edit().reachability = Shared<Reachability>(std::move(reachability));
   return changed;
 }
 
 void Gossip::set_down(const UniqueAddress& id) {
-  Member* member = find(members_.edit().edit(), id);
+  Member* member = find(edit_members(), id);
   INVARIANT(member != nullptr, "downing somebody who is no member");
   member->status = MemberStatus::down;
   const std::size_t position = position_of(id);
-  seen_digest_.reset();
-  seen_[position / 64] &= ~(std::uint64_t{1} << position % 64);
+  edit_seen()[position / 64] &= ~(std::uint64_t{1} << position % 64);
 }
 
 Gossip Gossip::with_down(const UniqueAddress& id) const {
@@ -204,40 +208,42 @@ void Gossip::down_by(const UniqueAddress& self, const UniqueAddress& id) {
 Gossip Gossip::without(const UniqueAddress& id, std::int64_t at_ms) const {
   Gossip changed = *this;
   const AddressSet seen = this->seen();
-  erase(changed.members_.edit().edit(), id);
-  changed.reachability_.edit().remove({id});
-  changed.version_.edit().prune(id);
-  bury(changed.tombstones_.edit(), {id, at_ms});
+  erase(changed.edit_members(), id);
+  Parts& parts = changed.parts_.edit();
+  parts.reachability.edit().remove({id});
+  parts.version.edit().prune(id);
+  bury(parts.tombstones.edit(), {id, at_ms});
   changed.keep_seen(seen);
   return changed;
 }
 
 Gossip Gossip::without_clock_of(const UniqueAddress& id) const {
   Gossip changed = *this;
-  changed.version_.edit().prune(id);
+  changed.parts_.edit().version.edit().prune(id);
   return changed;
 }
 
 Gossip Gossip::with_tombstones_after(std::int64_t ms) const {
   Gossip changed = *this;
-  std::erase_if(changed.tombstones_.edit(), [ms](const Tombstone& t) { return t.at_ms <= ms; });
+  std::erase_if(changed.parts_.edit().tombstones.edit(), [ms](const Tombstone& t) { return t.at_ms <= ms; });
   return changed;
 }
 
 Gossip Gossip::merged(const Gossip& other) const {
-  Tombstones tombstones = *tombstones_;
+  Tombstones tombstones = this->tombstones();
   for (const Tombstone& t : other.tombstones()) bury(tombstones, t);
-  VectorClock version = *version_;
-  version.merge(*other.version_);
+  VectorClock version = this->version();
+  version.merge(other.version());
   for (const Tombstone& t : tombstones) version.prune(t.node);
   Gossip both = *this;
-  both.members_ = Shared<Shared<Members>>(
-      members_->is(*other.members_) ? *members_
-                                    : Shared(merged_members(members(), other.members(), tombstones)));
-  both.reachability_.edit().merge(ids_of(both.members()), other.reachability());
+  Parts& parts = both.parts_.edit();
+  const Shared<Members>& own = *parts_->members;
+  parts.members = Shared<Shared<Members>>(
+      own.is(*other.parts_->members) ? own : Shared(merged_members(*own, other.members(), tombstones)));
+  parts.reachability.edit().merge(ids_of(both.members()), other.reachability());
   // The copy has no spare capacity.
-  both.version_ = Shared(version);
-  both.tombstones_ = Shared(std::move(tombstones));
+  parts.version = Shared(version);
+  parts.tombstones = Shared(std::move(tombstones));
   both.keep_seen({});
   return both;
 }

@@ -21,22 +21,24 @@ struct Tombstone {
   friend bool operator==(const Tombstone&, const Tombstone&) = default;
 };
 
-/// A value; its parts are shared between copies, so that a thousand nodes that agree hold one list of
-/// members.
+/// A value. Copies share all of it, because a cut can hold one in a message for each pair of members. Changed
+/// copies share the unchanged parts, so that a thousand nodes that agree hold one list of members.
 class Gossip {
  public:
   Gossip() = default;
   /// Nobody has seen it.
   Gossip(Members members, Reachability reachability, VectorClock version, std::vector<Tombstone> tombstones);
 
-  const Members& members() const { return **members_; }
-  const Reachability& reachability() const { return *reachability_; }
-  const VectorClock& version() const { return *version_; }
-  const Shared<VectorClock>& shared_version() const { return version_; }
-  bool shares_members(const Gossip& other) const { return members_.is(other.members_); }
-  bool shares_reachability(const Gossip& other) const { return reachability_.is(other.reachability_); }
+  const Members& members() const { return **parts_->members; }
+  const Reachability& reachability() const { return *parts_->reachability; }
+  const VectorClock& version() const { return *parts_->version; }
+  const Shared<VectorClock>& shared_version() const { return parts_->version; }
+  bool shares_members(const Gossip& other) const { return parts_->members.is(other.parts_->members); }
+  bool shares_reachability(const Gossip& other) const {
+    return parts_->reachability.is(other.parts_->reachability);
+  }
   /// By node.
-  const std::vector<Tombstone>& tombstones() const { return *tombstones_; }
+  const std::vector<Tombstone>& tombstones() const { return *parts_->tombstones; }
   const Member* member(const UniqueAddress& id) const { return find(members(), id); }
   bool has_member(const UniqueAddress& id) const { return member(id) != nullptr; }
   bool has_tombstone(const UniqueAddress& id) const;
@@ -46,7 +48,9 @@ class Gossip {
 
   /// Only members can have seen a gossip.
   bool is_seen_by(const UniqueAddress& id) const;
-  bool is_seen_by(std::size_t position) const { return (seen_[position / 64] >> position % 64 & 1) != 0; }
+  bool is_seen_by(std::size_t position) const {
+    return (parts_->seen[position / 64] >> position % 64 & 1) != 0;
+  }
   std::size_t seen_count() const;
   /// A digest of who has seen it: the same for the same members. Counted once for all copies of a value.
   std::uint64_t seen_digest() const;
@@ -75,20 +79,25 @@ class Gossip {
   void down_by(const UniqueAddress& self, const UniqueAddress& id);
 
  private:
+  Members& edit_members();
+  std::vector<std::uint64_t>& edit_seen();
   void set_down(const UniqueAddress& id);
   void stamp(const UniqueAddress& self);
   void keep_seen(const AddressSet& seen);
   std::size_t position_of(const UniqueAddress& id) const;
 
-  /// shares_members() compares the outer value. A merge makes a new one, but may keep the inner list.
-  Shared<Shared<Members>> members_;
-  Shared<Reachability> reachability_;
-  Shared<VectorClock> version_;
-  Shared<std::vector<Tombstone>> tombstones_;
-  /// A bit for each member, by position.
-  std::vector<std::uint64_t> seen_;
-  /// Nothing: not counted since that was changed.
-  mutable std::optional<std::uint64_t> seen_digest_;
+  struct Parts {
+    /// shares_members() compares the outer value. A merge makes a new one, but may keep the inner list.
+    Shared<Shared<Members>> members;
+    Shared<Reachability> reachability;
+    Shared<VectorClock> version;
+    Shared<std::vector<Tombstone>> tombstones;
+    /// A bit for each member, by position.
+    std::vector<std::uint64_t> seen{};
+    /// Nothing: not counted since that was changed.
+    mutable std::optional<std::uint64_t> seen_digest{};
+  };
+  Shared<Parts> parts_;
 };
 
 }  // namespace netsplit

@@ -117,10 +117,10 @@ void ClusterMembership::on_message(Ctx& ctx, NodeId, const GossipEnvelope& envel
 /// Whichever of the two gossips is newer, or both merged. Seen by this node, unless it is about to exit: that
 /// keeps it a member until it is done.
 void ClusterMembership::take_in(const Gossip& remote, ClockOrder order) {
-  Gossip winner;
+  Gossip winner = state_.gossip;
   switch (order) {
     case ClockOrder::same: winner = remote.with_seen_of(state_.gossip); break;
-    case ClockOrder::before: winner = state_.gossip; break;
+    case ClockOrder::before: break;
     case ClockOrder::after: winner = remote; break;
     case ClockOrder::concurrent:
       winner =
