@@ -135,15 +135,12 @@ LabMarks marks_in_sandbox(const labs::Lab& lab, const std::vector<SourceFile>& f
                         labs::skeleton_file(lab.name, std::filesystem::path(whole[0]).extension().string())));
   options.program = sandbox.command(whole.front());
   if (!found.below.empty()) options.below = sandbox.command(found.below.front());
+  else if (found.errors.has_errors())
+    options.below_error = short_failure(packed(found.errors.sorted().front().message));
   LabMarks result = stage_marks(lab, options);
   auto* const stages = std::get_if<StageMarks>(&result);
   UserText& remark = (stages != nullptr ? stages->marks.front() : std::get<Mark>(result)).remark;
   if (found.below.size() > 1) remark = joined(remark, "; ", say(kOtherBelow, shown(found.below.front(), 80)));
-  // The file that does not start may be the missing second program.
-  if (stages != nullptr && !remark.empty() && found.below.empty() && found.errors.has_errors()) {
-    const UserText why = short_failure(packed(found.errors.sorted().front().message));
-    stages->marks.back().reason = joined(stages->marks.back().reason, " ", why);
-  }
   if (whole.size() > 1) remark = joined(remark, "; ", say(kOtherPrograms, listed, names.front()));
   if (!is_named(whole.front()) && std::ranges::any_of(files, is_named, &SourceFile::path))
     remark = joined(remark, "; ",

@@ -190,7 +190,10 @@ void prepare_stage(const Lab& lab, const Stage& stage, const AttemptOptions& opt
 UserText obstacle_of(const Lab& lab, std::size_t position, const AttemptOptions& options,
                      Registries& registries) try {
   const Stage& stage = lab.stages[position];
-  if (options.below.empty()) return say(kBelowMissing, position + 1, stage.below);
+  if (options.below.empty()) {
+    const UserText missing = say(kBelowMissing, position + 1, stage.below);
+    return options.below_error.empty() ? missing : joined(missing, " ", options.below_error);
+  }
   for (const Stage* const part : stage.parts()) {
     const LoadedProgram& second = started(*part, options, registries).programs().at(1);
     if (second.name != stage.below) return say(kBelowMissing, position + 1, stage.below);

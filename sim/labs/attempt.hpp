@@ -33,6 +33,8 @@ struct AttemptOptions {
   std::function<void(const Progress&)> tell = [](const Progress&) {};
   /// The command of the student's second program, for stages with Stage::below. May be empty.
   std::string below{};
+  /// If `below` is empty: the error of a file that may be the second program, but does not start.
+  UserText below_error{};
 };
 
 struct StageResult {

@@ -159,6 +159,8 @@ class Folders(Case):
         feedback = {file.name: file.read_text() for file in (self.home / "in-marks/feedback").iterdir()}
         self.assertRegex(feedback["typo.result.json"], r"typo\.java:\d+: cannot find symbol, symbol: variable got")
         self.assertIn("needs your program my-raft", feedback["alone.result.json"])
+        (broken,) = (text for name, text in feedback.items() if name.startswith("broken") and name.endswith(".result.json"))
+        self.assertRegex(broken, r"MyRaft\.java:\d+: ")
         self.assertRegex((self.home / "in-marks/marks.html").read_text(), r"MyRaft\.java:\d+: ")
 
     def test_one_late_student_and_an_empty_folder(self):
