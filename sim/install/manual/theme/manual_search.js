@@ -10,7 +10,7 @@
    * @type {[RegExp, number][]} */
   const WEIGHTS = [
     [/^(index|CHANGELOG|teaching\/statements|trust\/published-values)\.html|^(developing|tests)\//, 0.5],
-    [/^(sim|scenarios)\/|^(es\/afirmaciones|reference\/(scenarios|metrics|glossary))\.html/, 0.8],
+    [/^(sim|scenarios)\/|^(es\/afirmaciones|reference\/(scenarios|metrics|glossary|commands))\.html/, 0.8],
     [/^how-do-i\.html/, 1.25], [/^(guides|teaching)\//, 1.1], [/./, 1],
   ];
   /** A word also finds the others of its group, with less weight. */
@@ -22,7 +22,7 @@
     "ci pipeline jenkins gitlab", "assert assertion expectation invariant", "reproduce repeat deterministic determinism",
     "plot chart graph", "picture image screenshot png", "video animation gif", "gui window", "save export",
     "grade mark score", "homework assignment", "submit submission hand", "cheat copy plagiarism", "skeleton starter template",
-    "custom own", "persist durable", "cite citation", "license licence", "color colour", "embed publish", "create make write new", "maximum max limit largest", "mac macos", "sudo root admin", "uninstall remove clean",
+    "custom own", "persist durable", "cite citation bibtex", "duration length", "analyze analyse diagnose", "license licence", "color colour", "embed publish", "create make write new", "maximum max limit largest", "mac macos", "sudo root admin", "uninstall remove clean",
     "deploy deployment rollout", "format layout", "speed performance fast", "nota calificar calificacion corregir",
     "reduce minimize minimise shrink", "alumno estudiante", "instalar instalacion",
   ];
@@ -69,15 +69,17 @@
     return scores;
   }
 
-  /** Prefers a section that has all terms, and has them in their order. @param {string[]} terms @returns {Section[]} */
+  /** Prefers a section that has all terms in their order, and a title that has little else. @param {string[]} terms @returns {Section[]} */
   function find(terms) {
     const pairs = terms.slice(1).map((term, i) => ` ${terms[i]} ${term} `), byTerm = terms.map(scoresOf);
+    const wanted = terms.flatMap(withSynonyms);
     const hits = documents.map(({ id, title, text }) => {
       const scores = byTerm.map((all) => all.get(id)).filter(Boolean), words = ` ${title.join(" ")} ${text.join(" ")} `;
       const [, weight] = WEIGHTS.find(([pages]) => pages.test(sections[id].location));
       const order = 1 + pairs.filter((pair) => words.includes(pair)).length / terms.length;
+      const topic = 1 + title.filter((word) => wanted.includes(word)).length / (title.length + 1);
       // The root keeps one rare word from outweighing all others.
-      return { id, score: text.length && scores.reduce((sum, one) => sum + Math.sqrt(one), 0) ** 2 * order * weight };
+      return { id, score: text.length && scores.reduce((sum, one) => sum + Math.sqrt(one), 0) ** 2 * order * topic * weight };
     });
     return hits.filter(({ score }) => score > 0).sort((a, b) => b.score - a.score).map(({ id }) => sections[id]);
   }
