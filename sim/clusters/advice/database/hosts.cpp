@@ -114,6 +114,9 @@ std::vector<std::string> node_sets_for(const NodeSet& hit, const Cluster& cluste
   return texts;
 }
 
+/// A report counts a second without a confirmed write as an outage, so the probe must write more often.
+constexpr const char* kProbeCalmInterval = "850ms";
+
 Json one_layer(const std::string& protocol, const Json& parameters) {
   return Json::array({Json{{protocol, parameters}}});
 }
@@ -271,7 +274,7 @@ HealthyCluster Database::healthy(const CatalogueEntry& entry, const Cluster& clu
                   {{"stack", one_layer("register-client", {{"probe", true},
                                                            {"first", server_on(kPrimaryHost, cluster)},
                                                            {"rate", "8/s"},
-                                                           {"calm-interval", "1s"},
+                                                           {"calm-interval", kProbeCalmInterval},
                                                            {"write-share", 1},
                                                            {"retries", 0}})}});
   if (cluster.system == kPostgres && leaves_primary_unmanaged(entry, placement))
