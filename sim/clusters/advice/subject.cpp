@@ -25,6 +25,8 @@ std::size_t Subject::passing_warnings(const Candidate&, const Trial&, const Stud
 
 std::string Subject::slowing_key(const Candidate&) const { return ""; }
 
+std::optional<double> Subject::tolerated(FaultKind, const Candidate&, const Study&) const { return {}; }
+
 std::shared_ptr<const std::vector<bool>> Subject::consult(Scenario&, std::span<const Scenario> rivals,
                                                           std::uint64_t) const {
   return std::make_shared<const std::vector<bool>>(rivals.size());

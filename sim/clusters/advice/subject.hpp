@@ -165,6 +165,10 @@ class Subject {
                                        const Study& study) const;
   /// The key that delays a failover even with the shortest timeout. May be empty.
   virtual std::string slowing_key(const Candidate& candidate) const;
+  /// The longest pause or cut, in seconds, that the timers survive in their worst phase. A sample of runs can
+  /// miss that phase. Nothing if the system has no such rule.
+  virtual std::optional<double> tolerated(FaultKind kind, const Candidate& candidate,
+                                          const Study& study) const;
 
   /// The measures that outcome() reads, beyond the usual ones.
   virtual std::vector<std::string> measures(const Study& study) const = 0;

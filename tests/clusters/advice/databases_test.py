@@ -73,6 +73,19 @@ class Files(unittest.TestCase):
         self.assertLess(events, all_events / 2)
         self.assertAlmostEqual(outage / exact, 1, delta=0.04)
 
+    def test_the_calm_probe_adds_no_outage_to_a_report(self):
+        for system in "postgres", "redis":
+            report = json.loads(call("run", f"cluster#crash.primary&nodes=3&system={system}", "--json").stdout)
+            self.assertLess(report["metrics"]["writes.outage"]["value"], 1.1 * report["metrics"]["probe.outage"]["value"])
+
+    def test_the_stated_limits_hold_in_each_phase_of_a_long_loop(self):
+        # 1 of 180 pauses of 23 s and 5 of 90 cuts of 12 s cause a failover.
+        text = "bootstrap:\n  dcs: {ttl: 40, loop_wait: 20, retry_timeout: 10, synchronous_mode: true}\n"
+        answer = " ".join(json.loads(self.review("patroni.yml", text, "--zones", 3).stdout)["facts"])
+        pause, cut = re.search(r"A pause of (\d+) s or a cut of (\d+) s", answer).groups()
+        self.assertIn(int(pause), range(16, 21))
+        self.assertIn(int(cut), range(8, 11))
+
     def test_a_terminal_gets_a_first_result_before_the_answer(self):
         screen, terminal = pty.openpty()
         command = [PROGRAM, "review", DATA / "databases/patroni.yml", "--nodes", "3"]

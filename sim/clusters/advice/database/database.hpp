@@ -25,6 +25,8 @@ class Database final : public Subject {
                                          const Study& study) const override;
   KeyChanges key_changes(const Settings& to, const Settings* from, const Study& study) const override;
   std::string change(const Candidate& to, const Candidate& from, const Study& study) const override;
+  std::optional<double> tolerated(FaultKind kind, const Candidate& candidate,
+                                  const Study& study) const override;
 
   // results.cpp
   const Terms& terms() const override;

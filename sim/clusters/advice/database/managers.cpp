@@ -243,6 +243,17 @@ std::vector<Variation> Database::variations(const Candidate& candidate, const St
   return all;
 }
 
+std::optional<double> Database::tolerated(FaultKind kind, const Candidate& candidate,
+                                          const Study& study) const {
+  if (manager_of(candidate.settings, study) != config::Family::patroni) return {};
+  const config::Parameters now{.values = candidate.settings};
+  const double retry = now.seconds("patroni.retry-timeout", 10);
+  // A pause can begin just before the key is renewed. Patroni corrects timers that leave less than two
+  // retries.
+  const double left = std::max(now.seconds("patroni.ttl", 30), 20.0) - now.seconds("patroni.loop-wait", 10);
+  return kind == FaultKind::pause ? std::max(left, 2 * retry) : retry;
+}
+
 /// A change of several keys comes after all its parts, so the first one that passes has no needless line.
 std::vector<Settings> database_changes(const Settings& own, const Study& study) {
   std::vector<Settings> repairs{{}}, all;

@@ -29,8 +29,9 @@ class LimitSearch {
       for (const std::size_t trial : lab.trials_of(fault)) note(lab.runs(row, trial));
   }
 
-  /// Nothing while runs are missing. The stated limit keeps `demanded` seconds if the runs do.
-  std::optional<Limit> run(int demanded) {
+  /// Nothing while runs are missing. The stated limit keeps `demanded` seconds if the runs do, and never
+  /// exceeds `tolerated`.
+  std::optional<Limit> run(int demanded, std::optional<double> tolerated) {
     int low = 0;
     for (int seconds = kFirstProbeSeconds; !failure_ && seconds <= kLongestProbeSeconds; seconds *= 2)
       if (passes(seconds, 1)) low = seconds;
@@ -44,6 +45,7 @@ class LimitSearch {
     if (is_waiting_) return {};
     Limit limit{std::min(low, high_ - 1), failure_};
     limit.stated = std::clamp(demanded, with_margin(limit.passes), limit.passes);
+    if (tolerated) limit.stated = std::min(limit.stated, static_cast<int>(*tolerated));
     if (!failure_ || harm_ >= Ending::unsafe_for_a_while || limit.stated == 0) return limit;
     const auto runs = lab_.probe(row_, trials_, std::chrono::seconds{limit.stated},
                                  lab_.seeds_for(kOutageRuns, trials_.size()));
@@ -104,8 +106,9 @@ bool find_limit(Lab& lab, std::size_t row, std::optional<Limit> Limits::* which,
   Limits limits = lab.row(row).limits;
   const auto goal = lab.study().goal.find(kind == FaultKind::pause ? Demand::pause : Demand::cut);
   const bool keeps_goal = goal != lab.study().goal.end() && rules.has_one_timeout;
-  limits.*which =
-      LimitSearch(lab, row, faults, harm).run(keeps_goal ? static_cast<int>(in_seconds(goal->second)) : 0);
+  const auto tolerated = subject_of(lab.study().system).tolerated(kind, lab.row(row).candidate, lab.study());
+  limits.*which = LimitSearch(lab, row, faults, harm)
+                      .run(keeps_goal ? static_cast<int>(in_seconds(goal->second)) : 0, tolerated);
   lab.set_limits(row, limits);
   return (limits.*which).has_value();
 }
