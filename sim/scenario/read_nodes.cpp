@@ -28,10 +28,12 @@ constexpr Text kKindOfRoles{"a list of roles", "una lista de roles"};
 constexpr Text kNodesMoreHosts{"there are {0} machines for {1} {1:node|nodes}, so some would have no node",
                                "hay {0} máquinas para {1} {1:nodo|nodos}, así que alguna no tendría ninguno"};
 constexpr Text kNodesRoleTwice{"the role {} is listed twice", "el rol {} figura dos veces"};
-constexpr Text kNodesSortAsText{"addresses are sorted as text, so {0} comes before {1}",
-                                "las direcciones se ordenan como texto, así que {0} va antes que {1}"};
-constexpr Text kNodesSortAsTextHint{"to sort them by number, use names of equal length: n01..n12",
-                                    "para ordenarlas por número, use nombres de igual longitud: n01..n12"};
+constexpr Text kNodesSortAsText{
+    "in a real cluster, addresses are sorted as text, so {0} comes before {1}. netsplit keeps the order of the file",
+    "en un clúster real, las direcciones se ordenan como texto, así que {0} va antes que {1}. netsplit mantiene el orden del archivo"};
+constexpr Text kNodesSortAsTextHint{
+    "to make both orders agree, use names of equal length: n01..n12",
+    "para que ambos órdenes coincidan, use nombres de igual longitud: n01..n12"};
 constexpr Text kNodesGroupIsNode{"{} is also the name of a node", "{} es también el nombre de un nodo"};
 constexpr Text kKindOfGroups{"an object of groups", "un objeto de grupos"};
 constexpr Text kNodesNone{"there are no nodes", "no hay nodos"};
