@@ -26,10 +26,10 @@ void forget_from(NodeId node, const Key& first, All& all) {
 /// The connection does not serve any more, and its users at the sender are told.
 void Lanes::break_stream(RunState& run, Above above, ConnectionIndex index, ConnectionEnd why) {
   Connection& c = streams_.connections[index];
-  if (c.two_way) return end_connection(run, above, index, why);
-  if (c.remote) return transport_.remoting().on_failed(run, index);
+  if (c.two_way()) return end_connection(run, above, index, why);
+  if (c.remote()) return transport_.remoting().on_failed(run, index);
   const NodeId from = c.from, to = c.to;
-  const std::vector<LayerId> users = c.users.to_vector();
+  const std::vector<LayerId> users = c.flow->users.to_vector();
   ++c.in_flight;  // it stays until all is done
   run.hash(kBrokenHash + to.value, from);
   if (run.takes_notes()) run.note({.kind = NoteKind::connection, .message = c.last_message});
@@ -54,10 +54,10 @@ void Lanes::end_connection(RunState& run, Above above, ConnectionIndex way, Conn
   if (c.state == Connection::State::over) return;
   const NodeId node = c.from, peer = c.to;
   const bool is_told = c.state == Connection::State::opening || c.state == Connection::State::open;
-  const std::vector<LayerId> users = c.users.to_vector();
+  const std::vector<LayerId> users = c.flow->users.to_vector();
   const ConnectionNews news{.kind = ConnectionNews::Kind::ended, .lane = c.lane, .why = why};
   if (is_told) tell_end(run, c, why);
-  c.waiting.clear();
+  c.forget_waiting();
   let_go_of(run, way);
   if (is_told) above.tell_now(node, users, peer, news);
 }
@@ -68,11 +68,12 @@ void Lanes::stop_using(RunState& run, NodeId node, std::uint16_t from_height) {
   const std::vector<ConnectionIndex> all = found->second;
   for (const ConnectionIndex way : all) {
     Connection& c = streams_.connections[way];
-    if (c.from != node || !c.two_way || c.users.empty()) continue;
+    if (c.from != node || !c.two_way() || c.flow->users.empty()) continue;
     // They keep their places, as what they have sent is counted by them.
-    for (LayerId& user : c.users)
+    for (LayerId& user : c.flow->users)
       if (user != kNoLayer && run.layer(user).height >= from_height) user = kNoLayer;
-    const bool is_used = std::any_of(c.users.begin(), c.users.end(), [](LayerId l) { return l != kNoLayer; });
+    const bool is_used =
+        std::any_of(c.flow->users.begin(), c.flow->users.end(), [](LayerId l) { return l != kNoLayer; });
     if (!is_used) shut(run, way);
   }
 }
@@ -94,7 +95,7 @@ void Lanes::tell_end(RunState& run, const Connection& c, ConnectionEnd why) {
 
 /// The sender of the way knows nothing of the connection any more: neither what it sends nor what comes back.
 void Lanes::let_go_of(RunState& run, ConnectionIndex way) {
-  const ConnectionIndex back = streams_.connections[way].two_way->back;
+  const ConnectionIndex back = streams_.connections[way].two_way()->back;
   if (back != kNoConnection) streams_.connections[back].forget_at_target();
   abandon(run, way);
 }
@@ -104,7 +105,8 @@ void Lanes::abandon(RunState& run, ConnectionIndex index) {
   Connection& c = streams_.connections[index];
   if (c.state == Connection::State::over) return;
   c.state = Connection::State::over;
-  c.timer = c.wake = kNoEvent;
+  c.timer = kNoEvent;
+  if (c.flow.get() != nullptr) c.flow->wake = kNoEvent;
   const StreamKey key{c.from, c.to, c.lane};
   if (streams_.current.find(key) == index) streams_.current.erase(key);
   settle(run, index);
@@ -121,7 +123,7 @@ void Lanes::settle(RunState& run, ConnectionIndex index) {
   const std::vector<std::uint32_t> lost = std::exchange(streams_.connections[index].messages, {}).to_vector();
   const FaultId reset_by = streams_.connections[index].reset_by;
   const ConnectionIndex back =
-      streams_.connections[index].two_way ? streams_.connections[index].two_way->back : kNoConnection;
+      streams_.connections[index].two_way() ? streams_.connections[index].two_way()->back : kNoConnection;
   if (back == kNoConnection || is_over(back)) {
     remove(index);
     if (back != kNoConnection) remove(back);
@@ -161,8 +163,8 @@ void Lanes::hang_up(RunState& run, NodeId node) {
   for (const ConnectionIndex index : all) {
     const Connection& c = streams_.connections[index];
     if (c.state == Connection::State::over) continue;
-    if (c.two_way && c.from == node) shut(run, index);
-    else if (!c.two_way && c.to == node && c.known)
+    if (c.two_way() && c.from == node) shut(run, index);
+    else if (!c.two_way() && c.to == node && c.known)
       transmit(run, index, {.kind = Segment::Kind::reset, .from = node}, kHeaderBytes);
   }
 }
@@ -181,7 +183,7 @@ bool Lanes::has_system(const RunState& run, NodeId node) const {
 void Lanes::answer_for_process(RunState& run, NodeId node, const Segment& segment) {
   const ConnectionIndex way = segment.connection;
   const Connection& c = streams_.connections[way];
-  if ((!c.two_way && !c.remote) || !has_system(run, node)) return;
+  if ((!c.two_way() && !c.remote()) || !has_system(run, node)) return;
   using Kind = Segment::Kind;
   if (node == c.from) {
     if (c.state != Connection::State::closing) return;
@@ -205,7 +207,7 @@ void Lanes::forget(RunState& run, NodeId node) {
     if (c.to == node) {
       c.forget_at_target();
     } else if (c.state != Connection::State::closing || !has_system(run, node)) {
-      c.waiting.clear();
+      c.forget_waiting();
       abandon(run, index);
     }
   }

@@ -66,8 +66,8 @@ ConnectionIndex Lanes::add_connection(const RunState& run, NodeId from, NodeId t
   fresh.fragment =
       Bytes{std::clamp<std::int64_t>(payload, 1, run.blueprint->scenario.network.streams.fragment.count)};
   if (streams_.controls_congestion) {
-    fresh.tcp.make();
-    fresh.sender.make().control_congestion(fresh.fragment);
+    fresh.flow.make().tcp.make();
+    fresh.flow->sender.control_congestion(fresh.fragment);
   }
   fresh.asked = fresh.opened_at = run.scheduler.now();
   const ConnectionIndex index = streams_.connections.add(std::move(fresh));
@@ -79,7 +79,7 @@ ConnectionIndex Lanes::add_connection(const RunState& run, NodeId from, NodeId t
 /// The same, and the lane's next message goes on it.
 ConnectionIndex Lanes::add_way(const RunState& run, NodeId from, NodeId to, Lane lane) {
   const ConnectionIndex index = add_connection(run, from, to, lane);
-  streams_.connections[index].sender.make();
+  streams_.connections[index].flow.make();
   streams_.connections[index].serial = streams_.next_serial++;
   streams_.current.assign({from, to, lane}, index);
   return index;
@@ -127,9 +127,9 @@ void Lanes::open(RunState& run, Above above, const Streams::Key& key, LayerId la
   streams_.opened.insert(key);
   if (const ConnectionIndex found = streams_.current.find(key); found != kNoConnection) {
     Connection& c = streams_.connections[found];
-    if (c.two_way) {
-      const bool is_new = std::find(c.users.begin(), c.users.end(), layer) == c.users.end();
-      position_of(layer, c.users);
+    if (c.two_way()) {
+      const bool is_new = std::find(c.flow->users.begin(), c.flow->users.end(), layer) == c.flow->users.end();
+      position_of(layer, c.flow->users);
       if (is_new && c.state == Connection::State::open)
         above.tell_after(node, {layer}, peer, {.kind = ConnectionNews::Kind::connected, .lane = lane});
       return;
@@ -138,15 +138,15 @@ void Lanes::open(RunState& run, Above above, const Streams::Key& key, LayerId la
   }
   const ConnectionIndex way = add_way(run, node, peer, lane);
   Connection& c = streams_.connections[way];
-  c.two_way = TwoWay{.accepted_by = accepted_by, .settings = settings};
-  position_of(layer, c.users);
+  c.use = TwoWay{.accepted_by = accepted_by, .settings = settings};
+  position_of(layer, c.flow->users);
   ask(run, way);
 }
 
 /// What was sent goes out, and then the word that it was all. Its users hear of the end at once.
 void Lanes::close(RunState& run, Above above, NodeId node, NodeId peer, Lane lane) {
   const ConnectionIndex way = streams_.current.find({node, peer, lane});
-  if (way == kNoConnection || !streams_.connections[way].two_way) return;
+  if (way == kNoConnection || !streams_.connections[way].two_way()) return;
   tell_closed(run, above, streams_.connections[way]);
   shut(run, way);
 }
@@ -155,18 +155,18 @@ void Lanes::close(RunState& run, Above above, NodeId node, NodeId peer, Lane lan
 void Lanes::tell_closed(RunState& run, Above above, const Connection& c) {
   if (c.state != Connection::State::open && c.state != Connection::State::opening) return;
   tell_end(run, c, ConnectionEnd::closed);
-  above.tell_after(c.from, c.users.to_vector(), c.to,
+  above.tell_after(c.from, c.flow->users.to_vector(), c.to,
                    {.kind = ConnectionNews::Kind::ended, .lane = c.lane, .why = ConnectionEnd::closed});
 }
 
 void Lanes::shut(RunState& run, ConnectionIndex way) {
   Connection& c = streams_.connections[way];
-  c.waiting.clear();
+  c.forget_waiting();
   if (c.state == Connection::State::closing) return;
   if (c.state != Connection::State::open) return let_go_of(run, way);
   streams_.current.erase({c.from, c.to, c.lane});
   c.state = Connection::State::closing;
-  c.sender->add(kFin, kHeaderBytes);
+  c.flow->sender.add(kFin, kHeaderBytes);
   pump(run, way);
 }
 
@@ -182,10 +182,10 @@ void Lanes::quarantine(RunState& run, Above above, NodeId node, NodeId peer) {
   const std::vector<ConnectionIndex> ways = all->second;
   for (const ConnectionIndex way : ways) {
     Connection& c = streams_.connections[way];
-    if (c.from != node || c.to != peer || !c.two_way || c.state == Connection::State::over) continue;
+    if (c.from != node || c.to != peer || !c.two_way() || c.state == Connection::State::over) continue;
     transmit(run, way, {.kind = Segment::Kind::refuse, .from = node}, kHeaderBytes);
     tell_closed(run, above, c);
-    c.waiting.clear();
+    c.forget_waiting();
     let_go_of(run, way);
   }
 }
@@ -204,18 +204,18 @@ void Lanes::asked_to_connect(RunState& run, Above above, ConnectionIndex way, st
   const NodeId node = c.to, peer = c.from;
   // An old request: who sent it does not wait for an answer any more.
   if (c.state != Connection::State::opening) return;
-  const LayerId by = c.two_way->accepted_by;
+  const LayerId by = c.two_way()->accepted_by;
   if (by == kNoLayer || run.layer(by).height >= run.nodes.stopped_from(node) ||
       is_quarantined(node, peer, life)) {
     transmit(run, way, {.kind = Segment::Kind::refuse, .from = node}, kHeaderBytes);
     return;
   }
   streams_.lives[{node, peer}] = life;
-  if (is_accepting(c.two_way->back)) return say_accepted(run, way);  // it asks again
+  if (is_accepting(c.two_way()->back)) return say_accepted(run, way);  // it asks again
   const Lane lane = c.lane;
   const auto mine = [&] {
     const ConnectionIndex found = streams_.current.find({node, peer, lane});
-    return found != kNoConnection && streams_.connections[found].two_way ? found : kNoConnection;
+    return found != kNoConnection && streams_.connections[found].two_way() ? found : kNoConnection;
   };
   // Who hears that the old one is replaced may ask for another at once.
   while (mine() != kNoConnection && streams_.connections[mine()].state != Connection::State::opening)
@@ -223,7 +223,7 @@ void Lanes::asked_to_connect(RunState& run, Above above, ConnectionIndex way, st
   if (!run.nodes.is_up(node) || (mine() != kNoConnection && node < peer)) return;
   accept(run, way, mine());
   say_accepted(run, way);
-  look_again(run, streams_.connections[way].two_way->back);
+  look_again(run, streams_.connections[way].two_way()->back);
 }
 
 bool Lanes::is_accepting(ConnectionIndex way) const {
@@ -246,32 +246,32 @@ void Lanes::accept(RunState& run, ConnectionIndex way, ConnectionIndex back) {
   Connection& c = streams_.connections[way];
   Connection& b = streams_.connections[back];
   streams_.opened.insert({node, peer, lane});
-  if (const ConnectionIndex old = c.two_way->back; old != kNoConnection) {  // nobody had confirmed it
-    streams_.connections[old].two_way->back = kNoConnection;
+  if (const ConnectionIndex old = c.two_way()->back; old != kNoConnection) {  // nobody had confirmed it
+    streams_.connections[old].two_way()->back = kNoConnection;
     settle(run, old);
   }
-  if (!b.two_way) b.two_way = TwoWay{.settings = c.two_way->settings};
-  b.two_way->back = way;
+  if (!b.two_way()) b.use = TwoWay{.settings = c.two_way()->settings};
+  b.two_way()->back = way;
   // The answer goes to the address that the request came from, also if its sender has moved.
   b.to_address = c.from_address;
-  b.two_way->accepted_by = c.two_way->accepted_by;
-  position_of(c.two_way->accepted_by, b.users);
+  b.two_way()->accepted_by = c.two_way()->accepted_by;
+  position_of(c.two_way()->accepted_by, b.flow->users);
   b.state = Connection::State::accepting;
   b.asked = b.opened_at = run.scheduler.now();
-  b.handshake = {};
+  b.handshake_wait = kFirstTimeout;
   // The sender knows that it may be answered: it hears what comes back.
   b.known = true;
-  c.two_way->back = back;
+  c.two_way()->back = back;
   c.reset_by = b.reset_by = kNoFault;
   c.known = true;
-  c.receiver = {};
+  c.flow->receiver = {};
 }
 
 /// The sender of the way knows now that the other end hears it, and it the other.
 void Lanes::connected(RunState& run, Above above, ConnectionIndex way) {
   Connection& c = streams_.connections[way];
   const NodeId node = c.from, peer = c.to;
-  const std::vector<LayerId> users = c.users.to_vector();
+  const std::vector<LayerId> users = c.flow->users.to_vector();
   const ConnectionNews news{.kind = ConnectionNews::Kind::connected, .lane = c.lane};
   c.state = Connection::State::open;
   c.finish_handshake(run.now());
@@ -294,7 +294,7 @@ void Lanes::connected(RunState& run, Above above, ConnectionIndex way) {
 void Lanes::take_two_way(RunState& run, Above above, NodeId node, const Segment& segment) {
   const ConnectionIndex way = segment.connection;
   Connection& c = streams_.connections[way];
-  const ConnectionIndex back = c.two_way->back;
+  const ConnectionIndex back = c.two_way()->back;
   const bool is_sender = node == c.from;
   const ConnectionIndex mine = is_sender ? way : back;
   using Kind = Segment::Kind;
@@ -328,14 +328,14 @@ void Lanes::take_two_way(RunState& run, Above above, NodeId node, const Segment&
 /// The first word on a way that was accepted: its target is connected now. False if it is no more after that.
 bool Lanes::greet(RunState& run, Above above, ConnectionIndex way) {
   const Connection& c = streams_.connections[way];
-  if (!c.two_way || !is_accepting(c.two_way->back)) return true;
-  connected(run, above, c.two_way->back);
+  if (!c.two_way() || !is_accepting(c.two_way()->back)) return true;
+  connected(run, above, c.two_way()->back);
   return streams_.connections[way].known;
 }
 
 /// The last word of the way has come: its sender has closed the connection.
 void Lanes::take_fin(RunState& run, Above above, ConnectionIndex way) {
-  const ConnectionIndex back = streams_.connections[way].two_way->back;
+  const ConnectionIndex back = streams_.connections[way].two_way()->back;
   if (back != kNoConnection && streams_.connections[back].state == Connection::State::open)
     end_connection(run, above, back, ConnectionEnd::closed);
 }
@@ -343,8 +343,8 @@ void Lanes::take_fin(RunState& run, Above above, ConnectionIndex way) {
 /// Whether what comes on the way is still heard: not when its target has closed the connection.
 bool Lanes::is_heard(ConnectionIndex way) const {
   const Connection& c = streams_.connections[way];
-  if (!c.two_way) return true;
-  const ConnectionIndex back = c.two_way->back;
+  if (!c.two_way()) return true;
+  const ConnectionIndex back = c.two_way()->back;
   return c.known && back != kNoConnection && streams_.connections[back].state == Connection::State::open;
 }
 

@@ -36,7 +36,7 @@ void Firewall::reset(RunState& run, const std::vector<PairRule>& links, FaultId 
     for (const ConnectionIndex index : connections) {
       const Connection& c = streams_.connections[index];
       // Each end of a two-way connection is the sender of one way.
-      const bool is_open = node == c.from ? c.sends() : !c.two_way && c.known && c.sends();
+      const bool is_open = node == c.from ? c.sends() : !c.two_way() && c.known && c.sends();
       if (is_open && run.nodes.is_up(node) && has_link(node, node == c.from ? c.to : c.from))
         send(run, index, {.to = node}, fault);
     }
@@ -48,7 +48,8 @@ void Firewall::send(RunState& run, ConnectionIndex index, const Answer& answer, 
   if (c.reset_by == kNoFault && c.state != Connection::State::over)
     ++(c.state == Connection::State::opening ? run.effect_of(fault).refused : run.effect_of(fault).reset);
   c.reset_by = fault;
-  if (c.two_way && c.two_way->back != kNoConnection) streams_.connections[c.two_way->back].reset_by = fault;
+  if (c.two_way() && c.two_way()->back != kNoConnection)
+    streams_.connections[c.two_way()->back].reset_by = fault;
   ++c.in_flight;
   const std::uint32_t number = streams_.segments.add({.kind = answer.kind,
                                                       .is_from_firewall = true,

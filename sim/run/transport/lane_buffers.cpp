@@ -9,34 +9,34 @@ namespace netsplit {
 /// Whether what the layer has on the connection is within the buffer; within half of it where the layer is
 /// told of room, so that there is some when it is.
 bool Lanes::has_room(const Connection& c, LayerId layer) const {
-  const auto user =
-      static_cast<std::uint32_t>(std::find(c.users.begin(), c.users.end(), layer) - c.users.begin());
-  const bool is_told = c.two_way && c.two_way->settings.tells_when_full;
+  const auto user = static_cast<std::uint32_t>(std::find(c.flow->users.begin(), c.flow->users.end(), layer) -
+                                               c.flow->users.begin());
+  const bool is_told = c.two_way() && c.two_way()->settings.tells_when_full;
   return c.state == Connection::State::over ||
-         c.sender->buffered(user) <= streams_.buffer_of(c).count / (is_told ? 2 : 1);
+         c.flow->sender.buffered(user) <= streams_.buffer_of(c).count / (is_told ? 2 : 1);
 }
 
 /// The layer has sent more than the connection's buffer holds.
 void Lanes::wait_for_room(Above above, ConnectionIndex index, LayerId layer) {
   Connection& c = streams_.connections[index];
-  if (std::find(c.waiting.begin(), c.waiting.end(), layer) != c.waiting.end()) return;
-  c.waiting.push_back(layer);
-  if (c.two_way && c.two_way->settings.tells_when_full) return;
+  if (std::find(c.flow->waiting.begin(), c.flow->waiting.end(), layer) != c.flow->waiting.end()) return;
+  c.flow->waiting.push_back(layer);
+  if (c.two_way() && c.two_way()->settings.tells_when_full) return;
   above.send_blocked(c.from, layer, c.to);
 }
 
 /// The connection's buffer has room again, or nobody needs it any more: those who wait for it go on.
 void Lanes::room_again(RunState& run, Above above, ConnectionIndex index) {
   Connection& c = streams_.connections[index];
-  if (c.waiting.empty()) return;
+  if (c.flow->waiting.empty()) return;
   const NodeId node = c.from, other = c.to;
-  const auto first = std::stable_partition(c.waiting.begin(), c.waiting.end(),
+  const auto first = std::stable_partition(c.flow->waiting.begin(), c.flow->waiting.end(),
                                            [&](LayerId layer) { return !has_room(c, layer); });
-  const std::vector<LayerId> layers(first, c.waiting.end());
-  c.waiting.erase(first, c.waiting.end());
+  const std::vector<LayerId> layers(first, c.flow->waiting.end());
+  c.flow->waiting.erase(first, c.flow->waiting.end());
   if (streams_.controls_congestion && run.takes_notes() && !layers.empty() && c.sends())
     run.note({.kind = NoteKind::resume, .node = node, .message = c.last_message});
-  if (c.two_way && c.two_way->settings.tells_when_full)
+  if (c.two_way() && c.two_way()->settings.tells_when_full)
     return above.tell_now(node, layers, other, {.kind = ConnectionNews::Kind::room, .lane = c.lane});
   const EventId event = run.current;
   for (const LayerId layer : layers) {
@@ -50,7 +50,8 @@ void Lanes::stop_waiting(NodeId node, LayerId layer) {
   const auto of = streams_.of_node.find(node);
   if (of == streams_.of_node.end()) return;
   for (const ConnectionIndex index : of->second)
-    if (streams_.connections[index].from == node) std::erase(streams_.connections[index].waiting, layer);
+    if (Connection& c = streams_.connections[index]; c.from == node && c.flow.get() != nullptr)
+      std::erase(c.flow->waiting, layer);
 }
 
 }  // namespace netsplit

@@ -76,17 +76,17 @@ std::optional<Oddities::UnlikeTcp::Why> slower_with_tcp(const TcpRoute& route, d
 
 Duration Lanes::delay_in_order(const RunState& run, std::uint32_t number, std::pair<NodeId, NodeId> link,
                                Duration delay) {
-  SimTime& last = streams_.connections[streams_.segments[number].connection].tcp.get()->arrivals[link];
+  SimTime& last = streams_.connections[streams_.segments[number].connection].flow->tcp->arrivals[link];
   if (last <= run.now() + delay || transport_.network().line_now(link.first, link.second).link.reorder)
     last = run.now() + delay;
   return last - run.now();
 }
 
 void Lanes::note_limit(const RunState& run, Connection& c) const {
-  const std::pair now(c.sender->limit(), c.sender->losses());
-  if (std::exchange(c.tcp.get()->noted, now) == now) return;
+  const std::pair now(c.flow->sender.limit(), c.flow->sender.losses());
+  if (std::exchange(c.flow->tcp->noted, now) == now) return;
   const TcpRoute route = tcp_route(transport_, c);
-  const FaultId fault = c.sender->is_backed_off() && c.last_stall ? c.last_stall->fault : route.fault;
+  const FaultId fault = c.flow->sender.is_backed_off() && c.last_stall ? c.last_stall->fault : route.fault;
   const causes::SenderState state{now.first,        now.second,          fault,
                                   route.round_trip, route.slowest.first, route.slowest.second};
   run.note({.kind = NoteKind::limited,
@@ -101,11 +101,12 @@ void Lanes::compare_with_tcp(RunState& run, Connection& c, bool has_overflowed) 
   // A longer backlog may show that loss matters more than the distance.
   const auto& known = run.oddities.unlike_tcp;
   if (settings.congestion || (known && known->why != Oddities::UnlikeTcp::Why::distance)) return;
-  const std::int64_t backlog = c.sender->backlog();
+  const std::int64_t backlog = c.flow->sender.backlog();
   const std::pair state(static_cast<std::uint32_t>(std::bit_width(static_cast<std::uint64_t>(backlog))),
                         static_cast<std::uint32_t>(transport_.network().changes()));
-  if (!has_overflowed && state.first <= c.compared.first && state.second == c.compared.second) return;
-  c.compared = state;
+  if (!has_overflowed && state.first <= c.flow->compared.first && state.second == c.flow->compared.second)
+    return;
+  c.flow->compared = state;
   const TcpRoute route = tcp_route(transport_, c);
   // Only the sender's own link holds it back, so the whole backlog waits at a later one.
   constexpr std::int64_t kFlood = 300 * kEthernetBytes;
@@ -124,7 +125,7 @@ Bytes Transport::congestion_window() const {
   for (const auto& [node, all] : streams_.of_node)
     for (const ConnectionIndex index : all)
       if (const Connection& c = streams_.connections[index]; c.from == node && c.sends())
-        busiest = std::max(busiest, {c.sender->backlog(), c.sender->congestion_window()->size()});
+        busiest = std::max(busiest, {c.flow->sender.backlog(), c.flow->sender.congestion_window()->size()});
   return busiest.second;
 }
 

@@ -32,8 +32,8 @@ bool is_random_loss(Drop why) {
 /// Returns the loss that keeps the connection from sending anything new.
 std::optional<Connection::Stall> Lanes::stall_of(const Connection& c) const {
   if (!c.last_stall) return {};
-  if (c.sends() &&
-      (c.last_stall->time < c.sender->stuck_since() || c.sender->wakes_at() || c.sender->is_done()))
+  if (c.sends() && (c.last_stall->time < c.flow->sender.stuck_since() || c.flow->sender.wakes_at() ||
+                    c.flow->sender.is_done()))
     return {};
   // A single loss only shrinks the congestion window.
   if (c.sends() && streams_.controls_congestion && is_random_loss(c.last_stall->why)) return {};
@@ -42,7 +42,7 @@ std::optional<Connection::Stall> Lanes::stall_of(const Connection& c) const {
        {transport_.network().cut_of(c.from, c.to), transport_.network().cut_of(c.to, c.from)})
     if (cut != kNoFault && c.last_stall->fault != kNoFault && !transport_.is_routed())
       return Connection::Stall{c.last_stall->time, Drop::cut, cut};
-  return c.sends() || c.remote || c.handshake_lost_to != kNoFault ? c.last_stall : std::nullopt;
+  return c.sends() || c.remote() || c.handshake_lost_to != kNoFault ? c.last_stall : std::nullopt;
 }
 
 void Lanes::note_sending(RunState& run, ConnectionIndex index, std::uint32_t message,
@@ -55,7 +55,7 @@ void Lanes::note_sending(RunState& run, ConnectionIndex index, std::uint32_t mes
   else if (run.takes_notes() && c.sends()) run.note(lane_note(NoteKind::wait, c, sent.message));
   if (!stall || stall->fault == kNoFault || stall->why == Drop::none) return;
   hold(run, sent, stall->fault);
-  if (!c.remote) return;
+  if (!c.remote()) return;
   sent.delayed_by = stall->fault;
   ++run.effect_of(stall->fault).delayed;
 }
@@ -109,8 +109,8 @@ void Lanes::note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fa
   c.last_stall = stall;
   const auto* first = c.state == Connection::State::opening ? c.messages.begin() : c.messages.end();
   if (segment.kind == Segment::Kind::fragment)
-    first = is_stream_signal(segment.fragment.message) && c.remote
-                ? c.messages.end() - c.remote->waiting
+    first = is_stream_signal(segment.fragment.message) && c.remote()
+                ? c.messages.end() - c.remote()->waiting
                 : std::find(c.messages.begin(), c.messages.end(), segment.fragment.message);
   // A large message that loses one of its fragments keeps moving.
   const bool holds = fault != kNoFault && why != Drop::none && (why == Drop::cut || segment.fragment.last);
@@ -119,7 +119,7 @@ void Lanes::note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fa
   const auto* message = c.messages.end();
   // Those that have not left wait for the congestion window instead.
   if (c.sends() && streams_.controls_congestion && is_random_loss(why))
-    message -= std::min(message - first, static_cast<std::ptrdiff_t>(c.sender->unsent()));
+    message -= std::min(message - first, static_cast<std::ptrdiff_t>(c.flow->sender.unsent()));
   while (message != first) {
     Transit& waiting = transport_.transits()[*--message];
     const bool is_known = std::exchange(waiting.stall, code) == code;
@@ -136,13 +136,13 @@ std::vector<BackedOffConnection> Transport::backed_off(NodeId from) const {
   if (own == streams_.of_node.end()) return found;
   for (const ConnectionIndex index : own->second) {
     const Connection& c = streams_.connections[index];
-    if (c.from != from || !c.sends() || !c.waits_after_timeout() || !c.sender->is_backed_off() ||
+    if (c.from != from || !c.sends() || !c.waits_after_timeout() || !c.flow->sender.is_backed_off() ||
         !c.last_stall)
       continue;
     // No retransmission reaches a former address.
     if (c.to_address != addresses_.own(c.to)) continue;
     // A retransmission that is in flight may end the wait.
-    const auto deadline = c.sender->deadline();
+    const auto deadline = c.flow->sender.deadline();
     if (!deadline || c.in_flight != 0) continue;
     found.push_back({c.to, *c.last_stall, *deadline, {}});
     for (const std::uint32_t message : c.messages)

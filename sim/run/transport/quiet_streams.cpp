@@ -125,9 +125,9 @@ ConnectionIndex Remoting::activate(RunState& run, RemoteStreamId id) {
   const ConnectionIndex index = add_connection(run, id);
   Connection& c = streams_.connections[index];
   c.state = Connection::State::open;
-  c.sender.make().follow_linux({});
-  c.sender->limit_timeout(settings(c.from).tcp_rto_max);
-  c.sender->assume_round_trip(round_trip(id));
+  c.flow.make().sender.follow_linux({});
+  c.flow->sender.limit_timeout(settings(c.from).tcp_rto_max);
+  c.flow->sender.assume_round_trip(round_trip(id));
   const auto* const quiet = std::get_if<Association::Quiet>(&before);
   if (quiet == nullptr) return index;
 
@@ -148,7 +148,7 @@ ConnectionIndex Remoting::activate(RunState& run, RemoteStreamId id) {
                                                              .sent = m.sent,
                                                              .has_left = true});
     c.messages.push_back(message);
-    const Fragment fragment = c.sender->adopt(message, Bytes{m.bytes}, m.sent);
+    const Fragment fragment = c.flow->sender.adopt(message, Bytes{m.bytes}, m.sent);
     m.segment = streams_.segments.add(
         {.kind = Segment::Kind::fragment, .connection = index, .from = c.from, .fragment = fragment});
   }
@@ -164,11 +164,12 @@ void Remoting::activate_all(RunState& run, const std::function<bool(NodeId, Node
 
 void Remoting::try_to_quieten(RunState& run, ConnectionIndex index) {
   const Connection& c = streams_.connections[index];
-  const RemoteStreamId id = c.remote->stream;
-  if (c.in_flight != 0 || !c.known || !c.messages.empty() || !c.sender->is_done() || !has_healthy_links(id))
+  const RemoteStreamId id = c.remote()->stream;
+  if (c.in_flight != 0 || !c.known || !c.messages.empty() || !c.flow->sender.is_done() ||
+      !has_healthy_links(id))
     return;
   // A quiet stream would forget its window.
-  if (streams_.controls_congestion && c.sender->congestion_window()->has_grown()) return;
+  if (streams_.controls_congestion && c.flow->sender.congestion_window()->has_grown()) return;
   transport_.lanes().abandon(run, index);
   stream(id) = Association::Quiet{};
 }

@@ -93,7 +93,7 @@ void Remoting::enqueue(RunState& run, RemoteStreamId id, std::uint32_t message) 
   Connection& c = streams_.connections[index];
   const RemotingSettings& limits = settings(c.from);
   Lanes lanes = transport_.lanes();
-  if (c.remote->waiting + (c.sends() ? c.sender->unsent() : 0) >=
+  if (c.remote()->waiting + (c.sends() ? c.flow->sender.unsent() : 0) >=
       (is_control(id) ? limits.outbound_control_queue_size : limits.outbound_message_queue_size)) {
     const Transit t = transport_.transits().take(message);
     const auto stall = lanes.stall_of(c);
@@ -101,14 +101,14 @@ void Remoting::enqueue(RunState& run, RemoteStreamId id, std::uint32_t message) 
                                   stall ? stall->fault : kNoFault);
   }
   c.messages.push_back(message);
-  ++c.remote->waiting;
-  if (!association(id).peer_life && c.remote->handshake_timer == kNoEvent) {
-    c.remote->handshake_deadline = run.now() + limits.handshake_timeout;
+  ++c.remote()->waiting;
+  if (!association(id).peer_life && c.remote()->handshake_timer == kNoEvent) {
+    c.remote()->handshake_deadline = run.now() + limits.handshake_timeout;
     repeat_handshake(run, id);
   }
   flush(run, id);
   // The reply to a handshake needs the peer's own control stream.
-  const auto back = c.sends() && c.remote->waiting != 0 ? find(c.to, c.from) : std::nullopt;
+  const auto back = c.sends() && c.remote()->waiting != 0 ? find(c.to, c.from) : std::nullopt;
   lanes.note_sending(run, index, message,
                      lanes.stall_of(back && connection(*back) != nullptr ? *connection(*back) : c));
 }
@@ -120,7 +120,7 @@ ConnectionIndex Remoting::add_connection(const RunState& run, RemoteStreamId id)
   c.to_address = association(id).address;
   // A serial from the counter of all connections would change the draws of the others.
   c.serial = static_cast<std::uint32_t>(mix64(static_cast<std::uint64_t>(ns(run.now()))));
-  c.remote = RemoteUse{.stream = id};
+  c.use = RemoteUse{.stream = id};
   stream(id) = Association::Active{index};
   return index;
 }
@@ -131,8 +131,8 @@ ConnectionIndex Remoting::connect(RunState& run, RemoteStreamId id) {
   const auto closed = std::get<Association::Closed>(stream(id));
   const ConnectionIndex index = add_connection(run, id);
   Connection& c = streams_.connections[index];
-  c.remote->restarts = closed.restarts;
-  c.remote->restarted_at = closed.restart_at;
+  c.remote()->restarts = closed.restarts;
+  c.remote()->restarted_at = closed.restart_at;
   c.opened_at = std::max(run.now(), closed.restart_at);
   if (c.opened_at == run.now()) transport_.lanes().ask(run, index);
   else transport_.lanes().look_again(run, index);
@@ -145,8 +145,8 @@ bool Remoting::accepts_connections(const RunState& run, NodeId node) const {
 
 void Remoting::on_connected(RunState& run, ConnectionIndex index) {
   Connection& c = streams_.connections[index];
-  const RemoteStreamId id = c.remote->stream;
-  c.sender->limit_timeout(settings(c.from).tcp_rto_max);
+  const RemoteStreamId id = c.remote()->stream;
+  c.flow->sender.limit_timeout(settings(c.from).tcp_rto_max);
   association(id).peer_life ? flush(run, id) : repeat_handshake(run, id);
 }
 
@@ -163,12 +163,12 @@ void Remoting::flush(RunState& run, RemoteStreamId id) {
   Connection& c = streams_.connections[index];
   if (!c.sends()) return;
   if (replies) {
-    c.sender->add(kHandshakeReply, kHeaderBytes);
+    c.flow->sender.add(kHandshakeReply, kHeaderBytes);
     a.owes_reply = false;
   }
-  for (; a.peer_life && c.remote->waiting != 0; --c.remote->waiting) {
-    const std::uint32_t message = c.messages[c.messages.size() - c.remote->waiting];
-    c.sender->add(message, transport_.transits()[message].bytes);
+  for (; a.peer_life && c.remote()->waiting != 0; --c.remote()->waiting) {
+    const std::uint32_t message = c.messages[c.messages.size() - c.remote()->waiting];
+    c.flow->sender.add(message, transport_.transits()[message].bytes);
   }
   transport_.lanes().pump(run, index);
 }
@@ -192,18 +192,18 @@ void Remoting::on_received(RunState& run, ConnectionIndex index, std::uint32_t m
 
 void Remoting::repeat_handshake(RunState& run, RemoteStreamId id) {
   Connection& c = *connection(id);
-  const Duration left = c.remote->handshake_deadline - run.now();
+  const Duration left = c.remote()->handshake_deadline - run.now();
   if (left <= Duration{0}) return close(run, id);
-  c.remote->handshake_timer =
+  c.remote()->handshake_timer =
       arm(run, Timer::handshake, id, c.sends() ? std::min(left, kHandshakeRetryInterval) : left);
-  if (!c.sends() || !c.sender->is_done()) return;
-  c.sender->add(kHandshakeRequest, kHeaderBytes);
+  if (!c.sends() || !c.flow->sender.is_done()) return;
+  c.flow->sender.add(kHandshakeRequest, kHeaderBytes);
   flush(run, id);
 }
 
 void Remoting::on_failed(RunState& run, ConnectionIndex index) {
   Connection& c = streams_.connections[index];
-  const RemoteUse use = *c.remote;
+  const RemoteUse use = *c.remote();
   const RemoteStreamId id = use.stream;
   run.hash(kStreamRestartHash + c.to.value, c.from);
   const Duration least = settings(c.from).outbound_restart_backoff;
@@ -226,9 +226,9 @@ void Remoting::on_failed(RunState& run, ConnectionIndex index) {
   Connection& next = streams_.connections[connect(run, id)];
   next.messages = std::move(queue);
   next.last_stall = stall;
-  next.remote->waiting = kept;
-  next.remote->handshake_timer = use.handshake_timer;
-  next.remote->handshake_deadline = use.handshake_deadline;
+  next.remote()->waiting = kept;
+  next.remote()->handshake_timer = use.handshake_timer;
+  next.remote()->handshake_deadline = use.handshake_deadline;
 }
 
 /// Drops the messages that wait. Packets in flight may still arrive.
@@ -263,7 +263,7 @@ bool Remoting::is_awaited(const Event& event) const {
   const Association& a = association(event.data);
   const Connection* const c = connection(event.data);
   switch (static_cast<Timer>(unpack(event.tag()).index)) {
-    case Timer::handshake: return !a.peer_life && c != nullptr && c->remote->handshake_timer == event.id();
+    case Timer::handshake: return !a.peer_life && c != nullptr && c->remote()->handshake_timer == event.id();
     case Timer::abort:
       return a.is_quarantined && event.time - a.last_used >= settings(event.node).stop_quarantined_after_idle;
     case Timer::resume: break;

@@ -23,13 +23,13 @@ constexpr std::uint64_t kLostSegmentHash = hash_name("lost segment");
     for (std::size_t at = 0; at < sizeof *part; at += kCacheLine) __builtin_prefetch(bytes + at);
   };
   load(&c);
-  if (c.sender.get() != nullptr) load(c.sender.get());
+  if (c.flow.get() != nullptr) load(c.flow.get());
 }
 
 /// Messages that arrive behind a lost packet wait for its retransmission.
 void note_early(const RunState& run, const Connection& c, const Fragment& fragment,
                 const Slab<Transit>& transits) {
-  if (!fragment.last || fragment.sequence <= c.receiver.expected() || !c.last_stall) return;
+  if (!fragment.last || fragment.sequence <= c.flow->receiver.expected() || !c.last_stall) return;
   const auto* message = std::find(c.messages.begin(), c.messages.end(), fragment.message);
   for (int i = 0; i <= fragment.following && message != c.messages.end(); ++i, ++message)
     run.note({.kind = NoteKind::stalled,
@@ -54,8 +54,8 @@ void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, st
   Connection& c = streams_.connections[index];
   prefetch(c);
   c.messages.push_back(message);
-  const std::uint32_t owner = position_of(told.layer, c.users);
-  c.sender->add(message, transport_.transits()[message].bytes, owner);
+  const std::uint32_t owner = position_of(told.layer, c.flow->users);
+  c.flow->sender.add(message, transport_.transits()[message].bytes, owner);
   pump(run, index);
   note_sending(run, index, message, stall_of(streams_.connections[index]));
   if (!has_room(streams_.connections[index], told.layer)) wait_for_room(above, index, told.layer);
@@ -105,7 +105,7 @@ inline void Lanes::on_leaving(RunState& run, ConnectionIndex index, const Fragme
     Transit& leaving = transport_.transits()[fragment.message];
     leaving.has_left = true;
     // Quiet streams measure nothing, and a metric must not depend on the path.
-    if (!streams_.connections[index].remote)
+    if (!streams_.connections[index].remote())
       run.judge.on_measure(NetworkMeasure::head_of_line, (run.now() - leaving.sent).count(), leaving.from);
   }
   if (run.takes_notes()) note_fragment(run, index, fragment);
@@ -119,19 +119,19 @@ void Lanes::pump(RunState& run, ConnectionIndex index) {
   settings.waits_after_timeout = c.waits_after_timeout();
   const SimTime now = run.scheduler.now();
   while (c.sends()) {
-    const auto fragment = c.sender->next(now, settings);
+    const auto fragment = c.flow->sender.next(now, settings);
     if (!fragment) break;
     const NodeId from = c.from;
     on_leaving(run, index, *fragment);
     if (streams_.controls_congestion) {
-      for (const Fragment& joined : c.sender->joined()) on_leaving(run, index, joined);
-    } else if (run.is_watched() && c.sender->backlog() > kInitialWindowBytes) {
+      for (const Fragment& joined : c.flow->sender.joined()) on_leaving(run, index, joined);
+    } else if (run.is_watched() && c.flow->sender.backlog() > kInitialWindowBytes) {
       compare_with_tcp(run, c, false);
     }
     const Fate fate = transmit(
         run, index, {.kind = Segment::Kind::fragment, .from = from, .fragment = *fragment}, fragment->bytes);
     const bool holds = fate.queued && transport_.network().last_turn().accepted;
-    c.sender->handed(holds ? now + transport_.network().last_turn().sojourn() : now);
+    c.flow->sender.handed(holds ? now + transport_.network().last_turn().sojourn() : now);
   }
   if (streams_.controls_congestion && run.takes_notes()) note_limit(run, c);
   look_again(run, index);
@@ -143,33 +143,33 @@ void Lanes::pump(RunState& run, ConnectionIndex index) {
 void Lanes::look_again(RunState& run, ConnectionIndex index) {
   Connection& c = streams_.connections[index];
   if (c.state == Connection::State::over) return;
-  std::optional<SimTime> deadline = c.sends() ? c.sender->deadline() : asks_again_at(c);
-  if (c.two_way && c.sends() && deadline)
-    deadline = std::min(*deadline, c.sender->stuck_since() + give_up(run, c));
+  std::optional<SimTime> deadline = c.sends() ? c.flow->sender.deadline() : asks_again_at(c);
+  if (c.two_way() && c.sends() && deadline)
+    deadline = std::min(*deadline, c.flow->sender.stuck_since() + give_up(run, c));
   if (deadline && (c.timer == kNoEvent || *deadline < c.timer_at)) {
     c.timer_at = std::max(*deadline, run.scheduler.now());
     c.timer = run.scheduler.schedule(c.timer_at, pack(EventKind::stream_timer, 0, kNoLayer), c.from, index);
   }
-  if (!c.sends() || c.wake != kNoEvent) return;
-  if (const auto wakes = c.sender->wakes_at())
-    c.wake = run.scheduler.schedule(*wakes, pack(EventKind::stream_wake, 0, kNoLayer), c.from, index);
+  if (!c.sends() || c.flow->wake != kNoEvent) return;
+  if (const auto wakes = c.flow->sender.wakes_at())
+    c.flow->wake = run.scheduler.schedule(*wakes, pack(EventKind::stream_wake, 0, kNoLayer), c.from, index);
 }
 
 /// Empty for a plain lane, which only has `give_up`.
 std::optional<Duration> Lanes::connect_timeout(const Connection& c) const {
-  if (c.remote) return transport_.remoting().settings(c.from).connection_timeout;
-  return c.two_way ? std::optional(c.two_way->settings.set_up) : std::nullopt;
+  if (c.remote()) return transport_.remoting().settings(c.from).connection_timeout;
+  return c.two_way() ? std::optional(c.two_way()->settings.set_up) : std::nullopt;
 }
 
 Duration Lanes::give_up(const RunState& run, const Connection& c) const {
-  return c.remote ? linux_give_up(transport_.remoting().settings(c.from).tcp_rto_max)
-                  : run.blueprint->scenario.network.streams.give_up;
+  return c.remote() ? linux_give_up(transport_.remoting().settings(c.from).tcp_rto_max)
+                    : run.blueprint->scenario.network.streams.give_up;
 }
 
 /// When a sender that waits for the other end asks once more, or gives up.
 SimTime Lanes::asks_again_at(const Connection& c) const {
   if (c.waits_for_restart()) return c.opened_at;
-  const SimTime again = c.asked + c.handshake.timeout(kFirstTimeout, kTimeoutBounds);
+  const SimTime again = c.asked + c.handshake_wait;
   const auto timeout = connect_timeout(c);
   return timeout ? std::min(again, c.opened_at + *timeout) : again;
 }
@@ -177,7 +177,7 @@ SimTime Lanes::asks_again_at(const Connection& c) const {
 void Lanes::stream_wake(RunState& run, const Event& event) {
   Connection& c = streams_.connections[event.data];
   if (run.nodes.is_paused(c.from) && !c.runs_in_kernel()) return run.park(event, c.from);
-  c.wake = kNoEvent;
+  c.flow->wake = kNoEvent;
   pump(run, event.data);
 }
 
@@ -194,12 +194,12 @@ void Lanes::stream_timer(RunState& run, Above above, const Event& event) {
     c.timer = run.scheduler.schedule(c.timer_at, event.tag(), c.from, event.data);
     return;
   }
-  const auto deadline = c.sender->deadline();
+  const auto deadline = c.flow->sender.deadline();
   const bool is_due = deadline && *deadline <= now;
-  if (deadline && (is_due || c.two_way) && now - c.sender->stuck_since() >= give_up(run, c))
+  if (deadline && (is_due || c.two_way()) && now - c.flow->sender.stuck_since() >= give_up(run, c))
     return break_stream(run, above, event.data, ConnectionEnd::timed_out);
   if (!is_due) return look_again(run, event.data);
-  c.sender->timed_out(now);
+  c.flow->sender.timed_out(now);
   pump(run, event.data);
 }
 
@@ -213,9 +213,9 @@ void Lanes::repeat_connect(RunState& run, Above above, const Event& event) {
   // tcp_syn_linear_timeouts: Linux repeats a SYN four times before it doubles the wait.
   const bool is_linear =
       c.follows_linux() && c.state == Connection::State::opening && now - c.opened_at <= 4 * kFirstTimeout;
-  if (!is_linear) c.handshake.back_off(c.handshake.timeout(kFirstTimeout, kTimeoutBounds));
+  if (!is_linear) c.handshake_wait = std::min(2 * c.handshake_wait, kTimeoutBounds.most);
   c.asked = now;
-  if (c.state == Connection::State::accepting) say_accepted(run, c.two_way->back);
+  if (c.state == Connection::State::accepting) say_accepted(run, c.two_way()->back);
   else ask(run, event.data);
   look_again(run, event.data);
 }
@@ -254,12 +254,12 @@ void Lanes::segment_at_door(RunState& run, Above above, const Event& event) {
   }
   const Segment segment = streams_.segments.take(number);
   run.hash(kSegmentHash + static_cast<std::uint64_t>(segment.kind), node);
-  if (run.nodes.listens(node) && !c.remote && !segment.is_from_firewall)
+  if (run.nodes.listens(node) && !c.remote() && !segment.is_from_firewall)
     transport_.note_heard(node, segment.from, run.nodes.local(node, run.scheduler.now()));
   take_segment(run, above, node, segment);
   Connection& after = streams_.connections[segment.connection];
   --after.in_flight;
-  if (after.remote && after.sends()) transport_.remoting().try_to_quieten(run, segment.connection);
+  if (after.remote() && after.sends()) transport_.remoting().try_to_quieten(run, segment.connection);
   else settle(run, segment.connection);
 }
 
@@ -267,10 +267,10 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
   const ConnectionIndex index = segment.connection;
   Connection& c = streams_.connections[index];
   using Kind = Segment::Kind;
-  if (c.two_way && segment.kind != Kind::fragment && segment.kind != Kind::acknowledge)
+  if (c.two_way() && segment.kind != Kind::fragment && segment.kind != Kind::acknowledge)
     return take_two_way(run, above, node, segment);
   if (segment.kind == Kind::open) {
-    if (c.remote && !transport_.remoting().accepts_connections(run, node)) {
+    if (c.remote() && !transport_.remoting().accepts_connections(run, node)) {
       transmit(run, index, {.kind = Kind::refuse, .from = node}, kHeaderBytes);
       return;
     }
@@ -278,8 +278,8 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
     if (c.reset_by != kNoFault && c.state != Connection::State::opening) return;
     c.reset_by = kNoFault;
     if (!c.known) {
+      c.forget_at_target();
       c.known = true;
-      c.receiver = {};
     }
     transmit(run, index, {.kind = Kind::accept, .from = node, .incarnation = run.nodes.incarnation(node)},
              kHeaderBytes);
@@ -294,7 +294,7 @@ void Lanes::take_segment(RunState& run, Above above, NodeId node, const Segment&
         c.state = Connection::State::open;
         c.accepted_by = segment.incarnation;
         c.finish_handshake(run.now());
-        c.remote ? transport_.remoting().on_connected(run, index) : pump(run, index);
+        c.remote() ? transport_.remoting().on_connected(run, index) : pump(run, index);
       } else if (c.accepted_by != segment.incarnation) {
         break_stream(run, above, index, ConnectionEnd::reset);
       }
@@ -315,12 +315,13 @@ void Lanes::take_acknowledgement(RunState& run, ConnectionIndex index, const Seg
   // The original packet has arrived, so the timeout was spurious. TCP's timestamps then give the longer round
   // trip (RFC 7323).
   const bool is_in_order = streams_.controls_congestion && segment.expected > segment.fragment.sequence;
-  const bool is_late = (c.remote || is_in_order) && c.sender->is_backed_off() && !segment.fragment.again;
-  const Duration waited = run.scheduler.now() - c.sender->stuck_since();
-  c.sender->acknowledged(run.scheduler.now(), segment.fragment.sequence, segment.fragment.transmission,
-                         segment.expected);
-  if (is_late) c.sender->follow_linux(waited);
-  if (c.state == Connection::State::closing && c.sender->is_done()) return let_go_of(run, index);
+  const bool is_late =
+      (c.remote() || is_in_order) && c.flow->sender.is_backed_off() && !segment.fragment.again;
+  const Duration waited = run.scheduler.now() - c.flow->sender.stuck_since();
+  c.flow->sender.acknowledged(run.scheduler.now(), segment.fragment.sequence, segment.fragment.transmission,
+                              segment.expected);
+  if (is_late) c.flow->sender.follow_linux(waited);
+  if (c.state == Connection::State::closing && c.flow->sender.is_done()) return let_go_of(run, index);
   pump(run, index);
 }
 
@@ -335,16 +336,16 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
   if (streams_.controls_congestion && run.takes_notes())
     note_early(run, streams_.connections[index], segment.fragment, transport_.transits());
   std::vector<std::uint32_t> completed;
-  streams_.connections[index].receiver.receive(segment.fragment, completed);
+  streams_.connections[index].flow->receiver.receive(segment.fragment, completed);
   transmit(run, index,
            {.kind = Segment::Kind::acknowledge,
             .from = node,
-            .expected = streams_.connections[index].receiver.expected(),
+            .expected = streams_.connections[index].flow->receiver.expected(),
             .fragment = segment.fragment},
            kHeaderBytes);
   for (std::uint32_t message : completed) {
     if (message == kFollowingMessage) message = streams_.connections[index].messages.front();
-    if (streams_.connections[index].remote) transport_.remoting().on_received(run, index, message);
+    if (streams_.connections[index].remote()) transport_.remoting().on_received(run, index, message);
     if (message == kFin) take_fin(run, above, index);
     if (is_stream_signal(message)) continue;
     auto& messages = streams_.connections[index].messages;
@@ -385,7 +386,7 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
   const bool is_rejected = why == Drop::cut && transport_.network().rejects(fault);
   // The reset ends the connection, so its messages do not wait. Remoting keeps them for the next connection.
   const Connection& way = streams_.connections[streams_.segments[number].connection];
-  if (is_rejected && !way.remote && streams_.segments[number].from == way.from) {
+  if (is_rejected && !way.remote() && streams_.segments[number].from == way.from) {
     ++run.effect_of(fault).segments;
   } else {
     note_stall(run, number, why, fault);
@@ -396,8 +397,8 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
   Connection& c = streams_.connections[segment.connection];
   if (fault != kNoFault && c.state == Connection::State::opening) c.handshake_lost_to = fault;
   if (is_rejected) transport_.firewall().reject(run, segment, fault);
-  if (run.is_watched() && why == Drop::queue_full && c.sender.get() != nullptr &&
-      c.sender->backlog() > kEthernetBytes)
+  if (run.is_watched() && why == Drop::queue_full && c.flow.get() != nullptr &&
+      c.flow->sender.backlog() > kEthernetBytes)
     compare_with_tcp(run, c, true);
   --c.in_flight;
   settle(run, segment.connection);
@@ -406,7 +407,8 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
 bool Lanes::is_awaited(const Event& event, const Tag& tag) const {
   if (tag.index != 0) return transport_.remoting().is_awaited(event);
   const Connection& c = streams_.connections[event.data];
-  return (tag.kind == EventKind::stream_timer ? c.timer : c.wake) == event.id();
+  if (tag.kind == EventKind::stream_timer) return c.timer == event.id();
+  return c.flow.get() != nullptr && c.flow->wake == event.id();
 }
 
 }  // namespace netsplit

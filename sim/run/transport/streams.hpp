@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 #include <utility>
+#include <variant>
 #include <vector>
 
 #include "sim/base/ids.hpp"
@@ -58,6 +59,20 @@ struct TcpUse {
   std::pair<causes::SendLimit, std::uint32_t> noted{};
 };
 
+/// The state of a connection that can carry data.
+struct ConnectionFlow {
+  StreamSender sender;
+  StreamReceiver receiver;
+  /// Layers of the sender that have sent on it, and those that wait because its buffer is full.
+  ShortList<LayerId, 2> users;
+  std::vector<LayerId> waiting;
+  /// The event that looks at the connection when its window opens.
+  EventId wake = kNoEvent;
+  Rare<TcpUse> tcp;
+  /// The last backlog that was compared with TCP, as a power of two, and Network::changes() at that time.
+  std::pair<std::uint32_t, std::uint32_t> compared{};
+};
+
 /// One way from node to node: all of a stream, or half of a connection that both ends share. When a stream
 /// breaks, the next message opens another.
 struct Connection {
@@ -72,48 +87,40 @@ struct Connection {
   Lane lane;
   /// Where its two ends were when it was opened, as the sender knew.
   Address from_address = 0, to_address = 0;
+  State state = State::opening;
+  /// Whether the target knows of it: a crash there forgets it.
+  bool known = false;
   /// Payload of a fragment: no larger than the way takes in one piece. Range: from 1.
   Bytes fragment{1};
-  State state = State::opening;
   /// The same for no two connections of a run: for draws.
   std::uint32_t serial = 0;
   /// Packets that it has sent, both ways: for draws.
   std::uint32_t packets = 0;
   /// Packets under way, both ways.
   std::uint32_t in_flight = 0;
+  /// The target's incarnation that accepted it.
+  std::uint32_t accepted_by = 0;
 
-  /// Null while a stream of remoting connects. After a cut, each pair of members may have such a stream.
-  Rare<StreamSender> sender;
-  /// The timer of the handshake.
-  RoundTrip handshake;
+  /// Null only while a stream of remoting connects. After a cut, each pair of members may have such a stream.
+  Rare<ConnectionFlow> flow;
+  /// The time after `asked` at which the sender asks again.
+  Duration handshake_wait = kFirstTimeout;
   SimTime asked{};
   SimTime opened_at{};
   /// The fault that last took a packet of the handshake. Only reports read it.
   FaultId handshake_lost_to = kNoFault;
   /// The fault that has sent a reset to one of its ends since its target accepted it.
   FaultId reset_by = kNoFault;
-  /// The target's incarnation that accepted it.
-  std::uint32_t accepted_by = 0;
-
-  /// Whether the target knows of it: a crash there forgets it.
-  bool known = false;
-  StreamReceiver receiver;
 
   /// Messages that were sent on it and have not been delivered or dropped: numbers of transits.
   ShortList<std::uint32_t, 3> messages;
-  /// Layers of the sender that have sent on it, and those that wait because its buffer is full.
-  ShortList<LayerId, 2> users;
-  std::vector<LayerId> waiting;
 
-  /// Events that will look at it again; kNoEvent: none.
-  EventId timer = kNoEvent, wake = kNoEvent;
+  /// The event that looks at it again; kNoEvent: none.
+  EventId timer = kNoEvent;
   SimTime timer_at{};
 
-  std::optional<TwoWay> two_way;
-  std::optional<RemoteUse> remote;
-  Rare<TcpUse> tcp;
-  /// The last backlog that was compared with TCP, as a power of two, and Network::changes() at that time.
-  std::pair<std::uint32_t, std::uint32_t> compared{};
+  /// A plain lane has neither.
+  std::variant<std::monostate, TwoWay, RemoteUse> use;
   /// The last message that was sent on it. Only notes need it.
   EventId last_message = kNoEvent;
   /// The last packet that was lost or held. Only reports and receipts need it.
@@ -124,27 +131,36 @@ struct Connection {
   };
   std::optional<Stall> last_stall;
 
+  /// These are null if the connection has another use.
+  TwoWay* two_way() { return std::get_if<TwoWay>(&use); }
+  const TwoWay* two_way() const { return std::get_if<TwoWay>(&use); }
+  RemoteUse* remote() { return std::get_if<RemoteUse>(&use); }
+  const RemoteUse* remote() const { return std::get_if<RemoteUse>(&use); }
   /// Whether fragments leave on it.
   bool sends() const { return state == State::open || state == State::closing; }
   /// Whether remoting delays the first packet until `opened_at`.
-  bool waits_for_restart() const { return remote && state == State::opening && packets == 0; }
+  bool waits_for_restart() const { return remote() && state == State::opening && packets == 0; }
   /// Whether the host of a paused process still acknowledges and retransmits.
-  bool runs_in_kernel() const { return remote && !waits_for_restart(); }
+  bool runs_in_kernel() const { return remote() && !waits_for_restart(); }
   /// See ConnectionSettings.
   bool follows_linux() const {
-    return remote || tcp.get() != nullptr || (two_way && two_way->settings.follows_linux);
+    return remote() || flow->tcp.get() != nullptr || (two_way() && two_way()->settings.follows_linux);
   }
   bool waits_after_timeout() const {
-    return remote || tcp.get() != nullptr || (two_way && two_way->settings.waits_after_timeout);
+    return remote() || flow->tcp.get() != nullptr || (two_way() && two_way()->settings.waits_after_timeout);
   }
   void forget_at_target() {
     known = false;
-    receiver = {};
+    if (flow.get() != nullptr) flow->receiver = {};
+  }
+  /// No layer waits for room any more, and none is told.
+  void forget_waiting() {
+    if (flow.get() != nullptr) flow->waiting.clear();
   }
   /// Karn's rule: a handshake that was repeated gives no round trip.
   void finish_handshake(SimTime now) {
     if (follows_linux())
-      sender.make().follow_linux(asked == opened_at ? std::optional(now - asked) : std::nullopt);
+      flow.make().sender.follow_linux(asked == opened_at ? std::optional(now - asked) : std::nullopt);
   }
 };
 
@@ -231,7 +247,7 @@ struct Streams {
   Bytes buffer;
   /// Returns the room that one layer has on the connection.
   Bytes buffer_of(const Connection& c) const {
-    return c.two_way && c.two_way->settings.buffer > Bytes{0} ? c.two_way->settings.buffer : buffer;
+    return c.two_way() && c.two_way()->settings.buffer > Bytes{0} ? c.two_way()->settings.buffer : buffer;
   }
 };
 

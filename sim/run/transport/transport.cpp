@@ -333,16 +333,16 @@ ConnectionState Transport::connection(NodeId node, LayerId layer, NodeId peer, L
   const ConnectionIndex found = streams_.current.find({node, peer, lane});
   if (found == kNoConnection) return {};
   const Connection& c = streams_.connections[found];
-  if (!c.two_way) return {};
-  const auto user = std::find(c.users.begin(), c.users.end(), layer) - c.users.begin();
-  const std::int64_t queued = c.sender->buffered(static_cast<std::uint32_t>(user));
-  const ConnectionIndex back = c.two_way->back;
+  if (!c.two_way()) return {};
+  const auto user = std::find(c.flow->users.begin(), c.flow->users.end(), layer) - c.flow->users.begin();
+  const std::int64_t queued = c.flow->sender.buffered(static_cast<std::uint32_t>(user));
+  const ConnectionIndex back = c.two_way()->back;
   return {.phase = c.state == Connection::State::open ? ConnectionState::Phase::open
                                                       : ConnectionState::Phase::opening,
           .queued = Bytes{queued},
           .room = Bytes{std::max<std::int64_t>(streams_.buffer_of(c).count - queued, 0)},
-          .sent = c.sender->cut_so_far(),
-          .received = back == kNoConnection ? 0 : streams_.connections[back].receiver.expected()};
+          .sent = c.flow->sender.cut_so_far(),
+          .received = back == kNoConnection ? 0 : streams_.connections[back].flow->receiver.expected()};
 }
 
 void Transport::forget(RunState& run, NodeId node) {
