@@ -121,6 +121,7 @@ void Lanes::settle(RunState& run, ConnectionIndex index) {
   };
   if (!is_over(index)) return;
   const std::vector<std::uint32_t> lost = std::exchange(streams_.connections[index].messages, {}).to_vector();
+  const NodeId from = streams_.connections[index].from, to = streams_.connections[index].to;
   const FaultId reset_by = streams_.connections[index].reset_by;
   const ConnectionIndex back =
       streams_.connections[index].two_way() ? streams_.connections[index].two_way()->back : kNoConnection;
@@ -130,14 +131,14 @@ void Lanes::settle(RunState& run, ConnectionIndex index) {
   }
   FaultId blocked_by = kNoFault;
   for (const std::uint32_t message : lost) {
-    const Transit t = take_message(message);
+    const StreamMessage t = take_message(message);
     // A message that never arrives was not delayed. Those behind it share its fate.
     if (t.delayed_by != kNoFault) {
       blocked_by = t.delayed_by;
       --run.receipts[blocked_by.index()].delayed;
     }
     if (blocked_by != kNoFault && reset_by == kNoFault) ++run.receipts[blocked_by.index()].taken;
-    transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset, reset_by);
+    transport_.drop_packet(run, t.event(run.now(), from, to), unpack(t.tag), Drop::stream_reset, reset_by);
   }
 }
 

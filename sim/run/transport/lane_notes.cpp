@@ -48,19 +48,19 @@ std::optional<Connection::Stall> Lanes::stall_of(const Connection& c) const {
 void Lanes::note_sending(RunState& run, ConnectionIndex index, std::uint32_t message,
                          std::optional<Connection::Stall> stall) {
   Connection& c = streams_.connections[index];
-  Transit& sent = transport_.transits()[message];
-  c.last_message = sent.message;
+  StreamMessage& sent = streams_.messages[message];
+  c.last_message = sent.id;
   if (sent.has_left) return;
-  if (run.takes_notes() && stall) run.note(stall_note(*stall, c.to, sent.message));
-  else if (run.takes_notes() && c.sends()) run.note(lane_note(NoteKind::wait, c, sent.message));
+  if (run.takes_notes() && stall) run.note(stall_note(*stall, c.to, sent.id));
+  else if (run.takes_notes() && c.sends()) run.note(lane_note(NoteKind::wait, c, sent.id));
   if (!stall || stall->fault == kNoFault || stall->why == Drop::none) return;
-  hold(run, sent, stall->fault);
+  hold(run, c, sent, stall->fault);
   if (!c.remote()) return;
   sent.delayed_by = stall->fault;
   ++run.effect_of(stall->fault).delayed;
 }
 
-void Lanes::hold(RunState& run, Transit& message, FaultId fault) {
+void Lanes::hold(RunState& run, const Connection& c, StreamMessage& message, FaultId fault) {
   if (std::exchange(message.is_held, true)) return;
   ++streams_.held;
   if (!run.is_watched()) return;
@@ -68,24 +68,24 @@ void Lanes::hold(RunState& run, Transit& message, FaultId fault) {
   run.tell({.kind = RecordKind::held,
             .index = tag.index,
             .layer = tag.layer,
-            .event = message.message,
-            .node = message.to,
-            .other = message.from,
+            .event = message.id,
+            .node = c.to,
+            .other = c.from,
             .fault = fault});
 }
 
-Transit Lanes::take_message(std::uint32_t message) {
-  if (transport_.transits()[message].is_held) --streams_.held;
-  return transport_.transits().take(message);
+StreamMessage Lanes::take_message(std::uint32_t message) {
+  if (streams_.messages[message].is_held) --streams_.held;
+  return streams_.messages.take(message);
 }
 
 /// A message holds its lane from its first fragment to its last.
 void Lanes::note_fragment(const RunState& run, ConnectionIndex index, const Fragment& fragment) {
   if (fragment.again || is_stream_signal(fragment.message)) return;
-  const Transit& sent = transport_.transits()[fragment.message];
+  const StreamMessage& sent = streams_.messages[fragment.message];
   if (fragment.first && fragment.last && sent.sent == run.now()) return;
-  if (fragment.first) run.note(lane_note(NoteKind::take, streams_.connections[index], sent.message));
-  if (fragment.last) run.note(lane_note(NoteKind::release, streams_.connections[index], sent.message));
+  if (fragment.first) run.note(lane_note(NoteKind::take, streams_.connections[index], sent.id));
+  if (fragment.last) run.note(lane_note(NoteKind::release, streams_.connections[index], sent.id));
 }
 
 void Lanes::note_crossing(const RunState& run, std::uint32_t number, std::pair<NodeId, NodeId> link,
@@ -95,7 +95,7 @@ void Lanes::note_crossing(const RunState& run, std::uint32_t number, std::pair<N
   Transport::Offered packet{link.first, link.second, bytes};
   if (segment.kind == Segment::Kind::fragment &&
       std::find(messages.begin(), messages.end(), segment.fragment.message) != messages.end()) {
-    packet.message = transport_.transits()[segment.fragment.message].message;
+    packet.message = streams_.messages[segment.fragment.message].id;
     // A repeated fragment may be needless, so its times are not those of the message.
     packet.is_fragment = !segment.fragment.last || segment.fragment.again;
   }
@@ -121,12 +121,12 @@ void Lanes::note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fa
   if (c.sends() && streams_.controls_congestion && is_random_loss(why))
     message -= std::min(message - first, static_cast<std::ptrdiff_t>(c.flow->sender.unsent()));
   while (message != first) {
-    Transit& waiting = transport_.transits()[*--message];
+    StreamMessage& waiting = streams_.messages[*--message];
     const bool is_known = std::exchange(waiting.stall, code) == code;
     if (is_known && (waiting.is_held || !holds)) break;
     if (!is_known && run.takes_notes())
-      run.note(stall_note(stall, segment.from == c.from ? c.to : c.from, waiting.message));
-    if (holds) hold(run, waiting, fault);
+      run.note(stall_note(stall, segment.from == c.from ? c.to : c.from, waiting.id));
+    if (holds) hold(run, c, waiting, fault);
   }
 }
 
@@ -146,7 +146,7 @@ std::vector<BackedOffConnection> Transport::backed_off(NodeId from) const {
     if (!deadline || c.in_flight != 0) continue;
     found.push_back({c.to, *c.last_stall, *deadline, {}});
     for (const std::uint32_t message : c.messages)
-      found.back().messages.push_back(transits_[message].message);
+      found.back().messages.push_back(streams_.messages[message].id);
   }
   return found;
 }

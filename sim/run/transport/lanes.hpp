@@ -76,8 +76,8 @@ class Lanes {
   std::optional<Connection::Stall> stall_of(const Connection& c) const;
   void note_sending(RunState& run, ConnectionIndex index, std::uint32_t message,
                     std::optional<Connection::Stall> stall);
-  void hold(RunState& run, Transit& message, FaultId fault);
-  Transit take_message(std::uint32_t message);
+  void hold(RunState& run, const Connection& c, StreamMessage& message, FaultId fault);
+  StreamMessage take_message(std::uint32_t message);
   void note_fragment(const RunState& run, ConnectionIndex index, const Fragment& fragment);
 
   void note_limit(const RunState& run, Connection& c) const;

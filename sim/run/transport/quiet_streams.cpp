@@ -138,15 +138,8 @@ ConnectionIndex Remoting::activate(RunState& run, RemoteStreamId id) {
     in_flight[i - 2] = associations_.in_flight[in_flight[i - 1]].previous;
   for (const std::uint32_t number : in_flight) {
     QuietMessage& m = associations_.in_flight[number];
-    const std::uint32_t message = transport_.transits().add({.message = m.id,
-                                                             .from = c.from,
-                                                             .to = c.to,
-                                                             .at = c.from,
-                                                             .tag = m.tag,
-                                                             .body = m.body,
-                                                             .bytes = m.bytes,
-                                                             .sent = m.sent,
-                                                             .has_left = true});
+    const std::uint32_t message = streams_.messages.add(
+        {.id = m.id, .sent = m.sent, .tag = m.tag, .body = m.body, .bytes = m.bytes, .has_left = true});
     c.messages.push_back(message);
     const Fragment fragment = c.flow->sender.adopt(message, Bytes{m.bytes}, m.sent);
     m.segment = streams_.segments.add(

@@ -95,9 +95,9 @@ void Remoting::enqueue(RunState& run, RemoteStreamId id, std::uint32_t message) 
   Lanes lanes = transport_.lanes();
   if (c.remote()->waiting + (c.sends() ? c.flow->sender.unsent() : 0) >=
       (is_control(id) ? limits.outbound_control_queue_size : limits.outbound_message_queue_size)) {
-    const Transit t = transport_.transits().take(message);
+    const StreamMessage t = streams_.messages.take(message);
     const auto stall = lanes.stall_of(c);
-    return transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::queue_full,
+    return transport_.drop_packet(run, t.event(run.now(), c.from, c.to), unpack(t.tag), Drop::queue_full,
                                   stall ? stall->fault : kNoFault);
   }
   c.messages.push_back(message);
@@ -168,7 +168,7 @@ void Remoting::flush(RunState& run, RemoteStreamId id) {
   }
   for (; a.peer_life && c.remote()->waiting != 0; --c.remote()->waiting) {
     const std::uint32_t message = c.messages[c.messages.size() - c.remote()->waiting];
-    c.flow->sender.add(message, transport_.transits()[message].bytes);
+    c.flow->sender.add(message, streams_.messages[message].bytes);
   }
   transport_.lanes().pump(run, index);
 }

@@ -65,7 +65,7 @@ struct QuietMessage {
   RemoteStreamId stream = 0;
   /// The message that was sent before it on that stream.
   std::uint32_t previous = 0;
-  /// As in Transit.
+  /// As in StreamMessage.
   std::uint32_t tag = 0, bytes = 0;
   BodyId body = kNoBody;
   /// Its segment, if the stream has become active since.

@@ -28,13 +28,13 @@ constexpr std::uint64_t kLostSegmentHash = hash_name("lost segment");
 
 /// Messages that arrive behind a lost packet wait for its retransmission.
 void note_early(const RunState& run, const Connection& c, const Fragment& fragment,
-                const Slab<Transit>& transits) {
+                const Slab<StreamMessage>& messages) {
   if (!fragment.last || fragment.sequence <= c.flow->receiver.expected() || !c.last_stall) return;
   const auto* message = std::find(c.messages.begin(), c.messages.end(), fragment.message);
   for (int i = 0; i <= fragment.following && message != c.messages.end(); ++i, ++message)
     run.note({.kind = NoteKind::stalled,
               .node = c.to,
-              .message = transits[*message].message,
+              .message = messages[*message].id,
               .drop = static_cast<std::uint8_t>(c.last_stall->why),
               .fault = c.last_stall->fault});
 }
@@ -47,15 +47,15 @@ void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, st
   const std::uint32_t message = transport_.begin_transit(run, key, tag, body, told);
   const ConnectionIndex index = connection_for(run, key.from, key.to, lane);
   if (index == kNoConnection) {
-    const Transit t = transport_.transits().take(message);
-    return transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset,
-                                  kNoFault);
+    const StreamMessage t = streams_.messages.take(message);
+    return transport_.drop_packet(run, t.event(run.now(), key.from, key.to), unpack(t.tag),
+                                  Drop::stream_reset, kNoFault);
   }
   Connection& c = streams_.connections[index];
   prefetch(c);
   c.messages.push_back(message);
   const std::uint32_t owner = position_of(told.layer, c.flow->users);
-  c.flow->sender.add(message, transport_.transits()[message].bytes, owner);
+  c.flow->sender.add(message, streams_.messages[message].bytes, owner);
   pump(run, index);
   note_sending(run, index, message, stall_of(streams_.connections[index]));
   if (!has_room(streams_.connections[index], told.layer)) wait_for_room(above, index, told.layer);
@@ -102,11 +102,11 @@ Fate Lanes::transmit(RunState& run, ConnectionIndex index, Segment segment, std:
 
 inline void Lanes::on_leaving(RunState& run, ConnectionIndex index, const Fragment& fragment) {
   if (fragment.first && !fragment.again && !is_stream_signal(fragment.message)) {
-    Transit& leaving = transport_.transits()[fragment.message];
+    StreamMessage& leaving = streams_.messages[fragment.message];
     leaving.has_left = true;
     // Quiet streams measure nothing, and a metric must not depend on the path.
-    if (!streams_.connections[index].remote())
-      run.judge.on_measure(NetworkMeasure::head_of_line, (run.now() - leaving.sent).count(), leaving.from);
+    if (const Connection& c = streams_.connections[index]; !c.remote())
+      run.judge.on_measure(NetworkMeasure::head_of_line, (run.now() - leaving.sent).count(), c.from);
   }
   if (run.takes_notes()) note_fragment(run, index, fragment);
 }
@@ -334,7 +334,7 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
   }
   if (!greet(run, above, index)) return;
   if (streams_.controls_congestion && run.takes_notes())
-    note_early(run, streams_.connections[index], segment.fragment, transport_.transits());
+    note_early(run, streams_.connections[index], segment.fragment, streams_.messages);
   std::vector<std::uint32_t> completed;
   streams_.connections[index].flow->receiver.receive(segment.fragment, completed);
   transmit(run, index,
@@ -352,18 +352,18 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
     auto* const found = std::find(messages.begin(), messages.end(), message);
     INVARIANT(found != messages.end(), "a message comes twice on a stream");
     messages.erase(found);
-    const Transit t = take_message(message);
-    run.current = t.message;
+    const StreamMessage t = take_message(message);
+    run.current = t.id;
     if (!is_heard(index)) {
       if (t.delayed_by != kNoFault) {
         --run.receipts[t.delayed_by.index()].delayed;
         ++run.receipts[t.delayed_by.index()].taken;
       }
-      transport_.drop_packet(run, transport_.packet_event(run, t), unpack(t.tag), Drop::stream_reset,
+      transport_.drop_packet(run, t.event(run.now(), segment.from, node), unpack(t.tag), Drop::stream_reset,
                              kNoFault);
       continue;
     }
-    transport_.deliver(run, above, transport_.packet_event(run, t), unpack(t.tag),
+    transport_.deliver(run, above, t.event(run.now(), segment.from, node), unpack(t.tag),
                        run.scheduler.now() - t.sent);
   }
 }
@@ -378,7 +378,7 @@ void Lanes::count_delay(RunState& run, std::uint32_t number, FaultId fault) {
     first = std::find(c.messages.begin(), c.messages.end(), segment.fragment.message);
   // Messages arrive in order, so the later ones wait too.
   for (const auto* message = c.messages.end(); message != first; ++receipt.delayed)
-    if (std::exchange(transport_.transits()[*--message].delayed_by, fault) == fault) break;
+    if (std::exchange(streams_.messages[*--message].delayed_by, fault) == fault) break;
 }
 
 /// A packet of a connection does not arrive. Nothing tells its sender.

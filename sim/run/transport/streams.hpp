@@ -14,8 +14,10 @@
 #include "sim/base/lane.hpp"
 #include "sim/base/short_list.hpp"
 #include "sim/base/time.hpp"
+#include "sim/engine/event.hpp"
 #include "sim/net/stream.hpp"
 #include "sim/node/addresses.hpp"
+#include "sim/node/bodies.hpp"
 #include "sim/node/connection.hpp"
 #include "sim/run/transport/slab.hpp"
 #include "sim/trace/record.hpp"
@@ -112,7 +114,7 @@ struct Connection {
   /// The fault that has sent a reset to one of its ends since its target accepted it.
   FaultId reset_by = kNoFault;
 
-  /// Messages that were sent on it and have not been delivered or dropped: numbers of transits.
+  /// Messages that were sent on it and have not been delivered or dropped: positions in Streams::messages.
   ShortList<std::uint32_t, 3> messages;
 
   /// The event that looks at it again; kNoEvent: none.
@@ -161,6 +163,30 @@ struct Connection {
   void finish_handshake(SimTime now) {
     if (follows_linux())
       flow.make().sender.follow_linux(asked == opened_at ? std::optional(now - asked) : std::nullopt);
+  }
+};
+
+/// A message that was sent on a connection, and has not been delivered or dropped.
+struct StreamMessage {
+  /// Its identity in records and causes.
+  EventId id;
+  SimTime sent{};
+  /// The tag of the event that delivers it.
+  std::uint32_t tag = 0;
+  BodyId body = kNoBody;
+  std::uint32_t bytes = 0;
+  /// The fault whose receipt has last counted it as delayed.
+  FaultId delayed_by = kNoFault;
+  /// Its first fragment has left.
+  bool has_left = false;
+  /// A fault has stopped it, or a message before it, on its lane.
+  bool is_held = false;
+  /// 1 + the Drop of its last stall.
+  std::uint8_t stall = 0;
+
+  /// Returns the event that delivers it on a connection between these nodes.
+  Event event(SimTime now, NodeId from, NodeId to) const {
+    return Event::make(now, id, tag, to, body == kNoBody ? from.value : body.value);
   }
 };
 
@@ -225,13 +251,14 @@ class CurrentConnections {
 
 struct Streams {
   using Key = StreamKey;
-  Slab<Connection> connections;
+  Slab<Connection, BlockList<Connection>> connections;
+  Slab<StreamMessage> messages;
   Slab<Segment> segments;
   CurrentConnections current;
   /// By either end, all that are not yet forgotten; in the order in which they were opened.
   std::map<NodeId, std::vector<ConnectionIndex>> of_node;
   std::uint32_t next_serial = 0;
-  /// The number of messages with Transit::is_held.
+  /// The number of messages with StreamMessage::is_held.
   std::size_t held = 0;
 
   /// Lanes that were opened as connections, as their senders know: they carry nothing unless connected.
@@ -258,7 +285,7 @@ std::uint32_t position_of(LayerId layer, ShortList<LayerId, 2>& all);
 inline constexpr std::uint32_t kFin = 0xffffffffU;
 /// The handshake of remoting travels in the same way.
 inline constexpr std::uint32_t kHandshakeRequest = kFin - 1, kHandshakeReply = kFin - 2;
-/// Whether the number is one of these three, and no transit.
+/// Whether the number is one of these three, and no message.
 constexpr bool is_stream_signal(std::uint32_t message) { return message >= kFirstStreamSignal; }
 static_assert(kHandshakeReply == kFirstStreamSignal);
 

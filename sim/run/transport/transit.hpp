@@ -52,12 +52,6 @@ struct Transit {
   FaultId fault = kNoFault;
   /// The fault whose receipt has last counted it as delayed.
   FaultId delayed_by = kNoFault;
-  /// Its first fragment has left.
-  bool has_left = false;
-  /// A fault has stopped it, or a message before it, on its lane.
-  bool is_held = false;
-  /// 1 + the Drop of its last stall.
-  std::uint8_t stall = 0;
 };
 
 using Transits = Slab<Transit>;

@@ -299,16 +299,10 @@ void Transport::let_go(RunState& run, FaultId fault) {
 
 std::uint32_t Transport::begin_transit(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
                                        Record told) {
+  told.event = run.scheduler.allocate_id();
   const auto bytes = static_cast<std::uint32_t>(std::max<std::int64_t>(told.b, 1));
-  const std::uint32_t message = transits_.add({.message = run.scheduler.allocate_id(),
-                                               .from = key.from,
-                                               .to = key.to,
-                                               .at = key.from,
-                                               .tag = tag,
-                                               .body = body,
-                                               .bytes = bytes,
-                                               .sent = key.sent});
-  told.event = transits_[message].message;
+  const std::uint32_t message =
+      streams_.messages.add({.id = told.event, .sent = key.sent, .tag = tag, .body = body, .bytes = bytes});
   if (is_observed(run)) announce(run, key, tag, body, told);
   return message;
 }

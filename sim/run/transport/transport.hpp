@@ -83,7 +83,7 @@ class Transport final : public Vicinity {
   std::vector<std::pair<NodeId, NodeId>> links_between(NodeId from, NodeId to) const;
   /// The congestion window of the connection with the largest backlog. 0 without one. O(connections).
   Bytes congestion_window() const;
-  /// Registers a message that leaves on a lane, and returns its number in transits().
+  /// Registers a message that leaves on a lane, and returns its position in Streams::messages.
   std::uint32_t begin_transit(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body,
                               Record told);
   /// Whether announce() has anything to do.
