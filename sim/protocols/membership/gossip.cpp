@@ -40,6 +40,18 @@ Members merged_members(const Members& a, const Members& b, const Tombstones& tom
   return merged;
 }
 
+/// Returns one of the two lists if the merged one equals it, because messages keep old gossips alive.
+Shared<Members> shared_merge(const Shared<Members>& a, const Shared<Members>& b,
+                             const Tombstones& tombstones) {
+  if (a.is(b)) return a;
+  Members merged = merged_members(*a, *b, tombstones);
+  const auto is_identical = [](const Member& x, const Member& y) {
+    return x == y && x.leaves_since == y.leaves_since && x.app_version == y.app_version;
+  };
+  if (std::ranges::equal(merged, *a, is_identical)) return a;
+  return std::ranges::equal(merged, *b, is_identical) ? b : Shared(std::move(merged));
+}
+
 AddressSet ids_of(const Members& members) {
   AddressSet ids;
   ids.reserve(members.size());
@@ -237,9 +249,7 @@ Gossip Gossip::merged(const Gossip& other) const {
   for (const Tombstone& t : tombstones) version.prune(t.node);
   Gossip both = *this;
   Parts& parts = both.parts_.edit();
-  const Shared<Members>& own = *parts_->members;
-  parts.members = Shared<Shared<Members>>(
-      own.is(*other.parts_->members) ? own : Shared(merged_members(*own, other.members(), tombstones)));
+  parts.members = Shared<Shared<Members>>(shared_merge(*parts_->members, *other.parts_->members, tombstones));
   parts.reachability.edit().merge(ids_of(both.members()), other.reachability());
   // The copy has no spare capacity.
   parts.version = Shared(version);

@@ -113,9 +113,10 @@ bool ClusterMembership::can_down_in_place(const UniqueAddress& id) const {
 /// Has the effects of update() and publish(), but copies and compares no list of members. In an unstable
 /// cluster, every member downs each member of the other side.
 void ClusterMembership::down_in_place(Ctx& ctx, const UniqueAddress& id) {
-  published_ = {};
-  state_.gossip.down_by(state_.self, id);
-  published_ = state_.gossip;
+  // With one holder, the change copies nothing.
+  published_ = std::move(state_.gossip);
+  published_.down_by(state_.self, id);
+  state_.gossip = published_;
   ++stamp_;
   erase(up_members_, id.node);
   if (id.node == oldest_ || !former_lives_.empty()) refresh_lists();
