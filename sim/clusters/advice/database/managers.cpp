@@ -4,12 +4,14 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cmath>
 
 #include "sim/clusters/advice/database/database.hpp"
 #include "sim/clusters/advice/rule.hpp"
 #include "sim/clusters/config/database_settings.hpp"
 #include "sim/clusters/config/discovery.hpp"
+#include "sim/protocols/patroni/patroni.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -247,11 +249,17 @@ std::optional<double> Database::tolerated(FaultKind kind, const Candidate& candi
                                           const Study& study) const {
   if (manager_of(candidate.settings, study) != config::Family::patroni) return {};
   const config::Parameters now{.values = candidate.settings};
-  const double retry = now.seconds("patroni.retry-timeout", 10);
-  // A pause can begin just before the key is renewed. Patroni corrects timers that leave less than two
-  // retries.
-  const double left = std::max(now.seconds("patroni.ttl", 30), 20.0) - now.seconds("patroni.loop-wait", 10);
-  return kind == FaultKind::pause ? std::max(left, 2 * retry) : retry;
+  const auto read = [&](std::string_view parameter, Duration& timer) {
+    timer = std::chrono::round<Duration>(
+        std::chrono::duration<double>{now.seconds(parameter, in_seconds(timer))});
+  };
+  patroni::Patroni::Config agent;
+  read("patroni.ttl", agent.ttl);
+  read("patroni.loop-wait", agent.loop_wait);
+  read("patroni.retry-timeout", agent.retry_timeout);
+  const auto used = agent.timers();
+  // A pause can begin just before the key is renewed.
+  return in_seconds(kind == FaultKind::pause ? used.ttl - used.loop_wait : used.retry_timeout);
 }
 
 /// A change of several keys comes after all its parts, so the first one that passes has no needless line.
