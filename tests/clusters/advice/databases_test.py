@@ -86,6 +86,13 @@ class Files(unittest.TestCase):
         self.assertIn(int(pause), range(16, 21))
         self.assertIn(int(cut), range(8, 11))
 
+    def test_a_later_outage_is_no_remedy_for_the_loss_of_etcd(self):
+        text = "bootstrap:\n  dcs: {ttl: 60, loop_wait: 5, retry_timeout: %d, synchronous_mode: true}\n"
+        for retry in 20, 27:
+            found = json.loads(self.review("patroni.yml", text % retry, "--zones", 3).stdout)
+            risk = next(risk for risk in found["risks"] if risk["fault"] == "arbiters-die")
+            self.assertEqual((risk["harm"], risk["removed-by"]), ("down until repaired", "failsafe_mode = true"))
+
     def test_a_terminal_gets_a_first_result_before_the_answer(self):
         screen, terminal = pty.openpty()
         command = [PROGRAM, "review", DATA / "databases/patroni.yml", "--nodes", "3"]

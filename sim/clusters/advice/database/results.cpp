@@ -152,7 +152,9 @@ std::vector<std::string> Database::measures(const Study& study) const {
                                "probe.outage",
                                "two-primaries",
                                "two-primaries.seconds",
-                               "no-primary"};
+                               "no-primary",
+                               "no-primary.after",
+                               "no-primary.seconds"};
   if (study.system == kRedis) all.emplace_back(kSplitVotes);
   return all;
 }
@@ -167,13 +169,18 @@ Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Stud
                   .outage = in_seconds(time("probe.outage")),
                   .has_two_writers = has("writes.second-primary")};
   if (has(kMedianWrite)) outcome.latency = in_seconds(time(kMedianWrite));
-  if (has(kFaultEnded)) outcome.lasted = in_seconds(time(kFaultEnded) - time(kFaultBegan));
+  const Duration lasted = time(kFaultEnded) - time(kFaultBegan);
+  if (has(kFaultEnded)) outcome.lasted = in_seconds(lasted);
   const Duration lost = std::max(time("writes.missing-period"), Duration{1});
   if (has("writes.missing")) outcome.lost = in_seconds(lost);
   outcome.is_near_miss = has("two-primaries.seconds") && !outcome.lost;
+  // Long timers delay an outage, which can then be short although only the repair ends it.
+  const Duration lost_primary = time("no-primary.after");
+  const bool has_no_primary_at_repair = lasted >= kLongestOutage && lost_primary < lasted &&
+                                        lost_primary + time("no-primary.seconds") >= lasted;
   // The search lengthens plain pauses and cuts to find their limits.
-  const bool awaits_repair =
-      time("probe.outage") >= kLongestOutage && (fault.must_survive || fault.longest == Duration{0});
+  const bool awaits_repair = (time("probe.outage") >= kLongestOutage || has_no_primary_at_repair) &&
+                             (fault.must_survive || fault.longest == Duration{0});
   if (!awaits_repair && (outcome.outage > 0 || has(kPromotions))) outcome.failover = outcome.outage;
   outcome.awaits_repair = awaits_repair || outcome.has_stopped;
   if (awaits_repair) outcome.outage = std::max(outcome.outage, in_seconds(study.times.repair));
