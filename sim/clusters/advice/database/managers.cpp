@@ -58,6 +58,20 @@ config::Product product_of(const Settings& settings, const Study& study) {
 std::string whole_seconds(double seconds) { return fmt::format("{}s", std::floor(seconds)); }
 std::string majority_of_arbiters(const Study& study) { return fmt::to_string(study.arbiters.size() / 2 + 1); }
 
+/// Returns the defaults of the protocol, with the three timers that the settings give.
+patroni::Patroni::Config patroni_agent(const Settings& settings) {
+  const config::Parameters now{.values = settings};
+  const auto read = [&](std::string_view parameter, Duration& timer) {
+    timer = std::chrono::round<Duration>(
+        std::chrono::duration<double>{now.seconds(parameter, in_seconds(timer))});
+  };
+  patroni::Patroni::Config agent;
+  read("patroni.ttl", agent.ttl);
+  read("patroni.loop-wait", agent.loop_wait);
+  read("patroni.retry-timeout", agent.retry_timeout);
+  return agent;
+}
+
 Settings patroni_timers(double loop, double retry) {
   return {{"patroni.ttl", whole_seconds(std::max(loop + 2 * retry, 20.0))},
           {"patroni.loop-wait", whole_seconds(loop)},
@@ -248,16 +262,7 @@ std::vector<Variation> Database::variations(const Candidate& candidate, const St
 std::optional<double> Database::tolerated(FaultKind kind, const Candidate& candidate,
                                           const Study& study) const {
   if (manager_of(candidate.settings, study) != config::Family::patroni) return {};
-  const config::Parameters now{.values = candidate.settings};
-  const auto read = [&](std::string_view parameter, Duration& timer) {
-    timer = std::chrono::round<Duration>(
-        std::chrono::duration<double>{now.seconds(parameter, in_seconds(timer))});
-  };
-  patroni::Patroni::Config agent;
-  read("patroni.ttl", agent.ttl);
-  read("patroni.loop-wait", agent.loop_wait);
-  read("patroni.retry-timeout", agent.retry_timeout);
-  const auto used = agent.timers();
+  const auto used = patroni_agent(candidate.settings).timers();
   // A pause can begin just before the key is renewed.
   return in_seconds(kind == FaultKind::pause ? used.ttl - used.loop_wait : used.retry_timeout);
 }
@@ -267,10 +272,10 @@ std::vector<Settings> database_changes(const Settings& own, const Study& study) 
   std::vector<Settings> repairs{{}}, all;
   Settings guard;
   if (study.system == kPostgres) {
-    const config::Parameters now{.values = own};
-    const double retry = (now.seconds("patroni.ttl", 30) - now.seconds("patroni.loop-wait", 10)) / 2;
+    const patroni::Patroni::Config agent = patroni_agent(own), usual;
+    const double retry = in_seconds(agent.ttl - agent.loop_wait) / 2;
     repairs.push_back({{"patroni.retry-timeout", whole_seconds(std::max(retry, 3.0))}});
-    repairs.push_back(patroni_timers(10, 10));
+    repairs.push_back(patroni_timers(in_seconds(usual.loop_wait), in_seconds(usual.retry_timeout)));
     guard = {
         {kSync, "true"}, {kStrictSync, "false"}, {config::kSynchronousCommit, "true"}, {kNodeCount, "1"}};
   } else if (study.system == kRedis) {
