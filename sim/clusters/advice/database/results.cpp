@@ -80,8 +80,9 @@ constexpr Terms kDatabaseTerms{
     .pause_kept = {"no failover in a pause of", "sin relevo en una pausa de"},
     .cut_kept = {"no failover in a cut of", "sin relevo en un corte de"},
     .beyond_limit = {"a failover", "un relevo"},
-    .interrupts = {"Such a pause or cut can still stop writes for {}.",
-                   "Aun así, esa pausa o ese corte pueden detener las escrituras durante {}."},
+    .interrupts =
+        {"A pause or cut that causes no failover can still stop writes for {}.",
+         "Aunque no causen un relevo, una pausa o un corte pueden detener las escrituras durante {}."},
     .split_kinds = kDatabaseSplitKinds,
     .missed = kDatabaseMissed,
     .repairs =
