@@ -30,7 +30,8 @@ install(DIRECTORY "${PROJECT_SOURCE_DIR}/scenarios" DESTINATION "${shared}/netsp
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/courses" "${PROJECT_SOURCE_DIR}/docs/examples" DESTINATION "${shared}/netsplit/docs" COMPONENT program)
 foreach(folder modules templates exercises labs gradescope)
   install(DIRECTORY "${PROJECT_SOURCE_DIR}/sim/programs/${folder}" DESTINATION "${shared}/netsplit/sim/programs" COMPONENT program
-          PATTERN __pycache__ EXCLUDE)
+          PATTERN __pycache__ EXCLUDE
+          REGEX "(\\.sh|/run_autograder)$" PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 endforeach()
 # What the examples of --help name.
 install(DIRECTORY "${PROJECT_SOURCE_DIR}/tests/data/members" "${PROJECT_SOURCE_DIR}/tests/data/night"
