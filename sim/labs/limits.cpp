@@ -38,8 +38,8 @@ std::uint64_t growing_limit(const Json& tree) {
   Problems ignored;
   const auto scenario = read_despite_errors(bare, "", Registry(), {}, ignored);
   if (!scenario) return kLeastRunEvents;
-  const std::int64_t seconds =
-      std::min(std::chrono::ceil<std::chrono::seconds>(scenario->length).count(), kMostRunEvents);
+  const std::int64_t seconds = std::min<std::int64_t>(
+      std::chrono::ceil<std::chrono::seconds>(scenario->length).count(), kMostRunEvents);
   return static_cast<std::uint64_t>(
       std::clamp(seconds * scenario->node_count() * kEventsPerSecond, kLeastRunEvents, kMostRunEvents));
 }
