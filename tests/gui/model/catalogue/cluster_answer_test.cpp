@@ -98,9 +98,9 @@ TEST_CASE("ten inputs give the same answer in all three front ends", "[slow]") {
     CHECK(results_in(window.html) == expected);
     Json browser = browser_answer(one);
     CHECK(browser["file"].text() == window.html);
-    CHECK_THAT(flag_in(to_json_text(window.page)), Catch::Equals(""));
+    CHECK_THAT(flag_in(to_json_text(window.page)), Catch::Matchers::Equals(""));
     const std::string& shown = browser["html"].text();
-    CHECK_THAT(flag_in(shown.substr(shown.find("<main>"))), Catch::Equals(""));
+    CHECK_THAT(flag_in(shown.substr(shown.find("<main>"))), Catch::Matchers::Equals(""));
   }
 }
 
@@ -125,7 +125,7 @@ TEST_CASE("an error in a form names its field, and no flag or command") {
     const std::string message = answer_files(one.paths, {one.typed}).message;
     INFO(message);
     CHECK(support::has(message, expected));
-    CHECK_THAT(flag_in(message), Catch::Equals(""));
+    CHECK_THAT(flag_in(message), Catch::Matchers::Equals(""));
     CHECK(browser_answer(one)["refusal"].text() == message);
   }
 }
