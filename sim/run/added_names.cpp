@@ -50,9 +50,10 @@ constexpr std::pair<Release, std::string_view> kAddedNames[] = {
      "raft.initial-election-tick-advance, register-client.probe, repmgr, sentinel, singleton.use-lease, "
      "singleton.lease-retry-interval, singleton.lease-heartbeat-timeout, "
      "singleton.lease-heartbeat-interval, singleton.lease-operation-timeout"},
-    {Release::current,
+    {Release::of_9273ea93,
      "bank-books.overdue-after, membership.stops-layers-first, patroni.quorum-commit, "
-     "patroni.synchronous-commit, patroni.adjusts-timers, shard-controller"},
+     "patroni.synchronous-commit, patroni.adjusts-timers, raft.few-heartbeats, "
+     "register-client.calm-interval, shard-controller, sharding.stopping"},
 };
 
 std::vector<std::string> names_in(const Scenario& scenario) {
@@ -69,12 +70,18 @@ std::vector<std::string> names_in(const Scenario& scenario) {
 
 }  // namespace
 
-Release oldest_release_for(const Scenario& scenario) {
-  const std::vector<std::string> used = names_in(scenario);
-  Release oldest = Release::of_052c42f;
+Release release_that_added(std::string_view name) {
+  const std::string_view protocol = name.substr(0, name.find('.'));
+  Release added = Release::of_052c42f;
   for (const auto& [release, names] : kAddedNames)
-    for (const std::string_view name : split_at_commas(names))
-      if (std::ranges::count(used, name) != 0) oldest = release;
+    for (const std::string_view listed : split_at_commas(names))
+      if (listed == name || listed == protocol) added = release;
+  return added;
+}
+
+Release oldest_release_for(const Scenario& scenario) {
+  Release oldest = Release::of_052c42f;
+  for (const std::string& name : names_in(scenario)) oldest = std::max(oldest, release_that_added(name));
   return oldest;
 }
 

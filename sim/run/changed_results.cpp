@@ -294,6 +294,7 @@ constexpr ChangedResult kChangedResults[] = {
 }  // namespace
 
 Release release_of(std::string_view version, std::string_view commit) {
+  if (version == "0.4.0") return Release::of_9273ea93;
   if (version == "0.3.0") return Release::of_b9dd29e9;
   if (version == "0.2.0") return Release::of_133b4e77;
   if (version != "0.1.0") return Release::current;
@@ -308,6 +309,7 @@ std::string release_name(Release release) {
     case Release::of_c2ec83e1: return build_name("0.1.0", "c2ec83e1");
     case Release::of_133b4e77: return build_name("0.2.0", "133b4e77");
     case Release::of_b9dd29e9: return build_name("0.3.0", "b9dd29e9");
+    case Release::of_9273ea93: return build_name("0.4.0", "9273ea93");
     case Release::current: break;
   }
   return build_name(version(), commit());

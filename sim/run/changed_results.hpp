@@ -13,10 +13,21 @@
 namespace netsplit {
 
 /// The oldest first. The first three are all called 0.1.0, and differ by their commit.
-enum class Release : std::uint8_t { of_052c42f, of_527c6886, of_c2ec83e1, of_133b4e77, of_b9dd29e9, current };
+enum class Release : std::uint8_t {
+  of_052c42f,
+  of_527c6886,
+  of_c2ec83e1,
+  of_133b4e77,
+  of_b9dd29e9,
+  of_9273ea93,
+  current
+};
 
 /// The release that wrote a file. An unknown commit of 0.1.0 counts as the oldest.
 Release release_of(std::string_view version, std::string_view commit);
+
+/// The release that added a protocol ("raft") or a parameter ("raft.few-heartbeats").
+Release release_that_added(std::string_view name);
 
 /// The oldest release that has all protocols and parameters of the scenario.
 Release oldest_release_for(const Scenario& scenario);

@@ -18,7 +18,7 @@ add_executable(compat_protocol_tests ${protocol_tests} $<TARGET_OBJECTS:compat_c
 target_include_directories(compat_protocol_tests PRIVATE "${then}/checkout")
 target_link_libraries(compat_protocol_tests PRIVATE $<TARGET_NAME_IF_EXISTS:netsplit_test_main> netsplit_lib)
 
-foreach(release c2ec83e1 133b4e77 b9dd29e9)
+foreach(release c2ec83e1 133b4e77 b9dd29e9 9273ea93)
   file(STRINGS ${release}/headers.list of_release)
   list(APPEND includes ${of_release})
 endforeach()
@@ -50,5 +50,9 @@ set(samples "${CMAKE_CURRENT_SOURCE_DIR}/133b4e77")
 set(check_samples FOLDER compat ACCEPTANCE stored BUILDS netsplit COMMAND "${CMAKE_COMMAND}" -E chdir $<TARGET_FILE_DIR:netsplit> bash)
 declare_test(compat-samples slow ${check_samples} "${samples}/check.sh" --all)
 declare_test(compat-samples-0.3.0 slow ${check_samples} "${CMAKE_CURRENT_SOURCE_DIR}/b9dd29e9/check.sh" --all)
+declare_test(compat-samples-0.4.0 slow ${check_samples} "${CMAKE_CURRENT_SOURCE_DIR}/9273ea93/check.sh")
+# With --all, it also runs Java, which an acceptance test may not need.
+declare_test(compat-samples-0.4.0.all slow FOLDER compat BUILDS netsplit NEEDS default-jdk-headless
+             COMMAND "${CMAKE_COMMAND}" -E chdir $<TARGET_FILE_DIR:netsplit> bash "${CMAKE_CURRENT_SOURCE_DIR}/9273ea93/check.sh" --all)
 declare_test(compat-reasons quick FOLDER compat BUILDS compat_reasons COMMAND compat_reasons "${samples}/ledger.json")
 set_tests_properties(compat-reasons PROPERTIES PASS_REGULAR_EXPRESSION "explained: 3 of 3")
