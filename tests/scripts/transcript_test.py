@@ -11,11 +11,11 @@ SCRIPT = Path(__file__).resolve().parents[1] / "support/transcript.py"
 
 
 class TranscriptTest(unittest.TestCase):
-    def play(self, text, write="0"):
+    def play(self, text, write="0", program="/bin/echo"):
         with tempfile.TemporaryDirectory() as folder:
             file = Path(folder, "a_test.txt")
             file.write_bytes(text if isinstance(text, bytes) else text.encode())
-            command = [sys.executable, SCRIPT, "/bin/echo", file]
+            command = [sys.executable, SCRIPT, program, file]
             done = subprocess.run(command, capture_output=True, text=True, env={**os.environ, "NETSPLIT_WRITE": write})
             self.output, self.text = done.stdout + done.stderr, file.read_text(errors="replace")
             return done.returncode
@@ -52,6 +52,22 @@ class TranscriptTest(unittest.TestCase):
             self.assertEqual(self.play(text, write="1"), 1)
             self.assertIn(cause, self.output)
             self.assertEqual(self.text, text)
+
+    def test_a_crash_fails_behind_a_pipe_and_is_never_stored(self):
+        for ending in ("exit 4", "ulimit -c 0; kill -SEGV $$", "ulimit -c 0; kill -ABRT $$"):
+            for rest in ("| cat", "; true", "|| echo"):
+                text = f"$ ./netsplit -c '{ending}' {rest}\n  [...]\n$ true\n"
+                self.assertEqual(self.play(text, write="1", program="/bin/bash"), 1)
+                self.assertRegex(self.output, r":1: netsplit crashed.*\n1 passed, 1 failed")
+                self.assertEqual(self.text, text)
+
+    def test_a_failed_expectation_and_a_closed_pipe_are_no_crash(self):
+        self.assertEqual(
+            self.play("$ ./netsplit -c 'exit 1' | cat\n$ ./netsplit -c yes | head -n 1\n  y\n", program="/bin/bash"), 0
+        )
+
+    def test_an_intended_crash_is_written_as_the_exit_code(self):
+        self.assertEqual(self.play("$ ./netsplit -c 'exit 4' | cat\n  [exit 4]\n", program="/bin/bash"), 0)
 
     def test_exit_code_0_may_be_written(self):
         self.assertEqual(self.play("$ true\n  [exit 0]\n"), 0)

@@ -21,6 +21,16 @@ ANY_TEXT, ANY_LINES = "[..]", "[...]"
 # Batches and hunts print these lines only if the machine is slow.
 PROGRESS = re.compile((SOURCES / "tests/support/progress_lines.txt").read_text(encoding="utf-8").strip())
 
+# Exit code 4, or SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE or SIGSEGV.
+CRASH_CODES = (4, 132, 133, 134, 135, 136, 139)
+# A pipe or a later command hides the exit code, so the wrapper notes a crash in a file. The subshell keeps the program's name.
+WRAPPER = """#!/bin/bash
+(exec -a ./netsplit {program} "$@")
+code=$?
+case $code in {codes}) echo $code >{crash_file} ;; esac
+exit $code
+"""
+
 
 @dataclass
 class Case:
@@ -50,6 +60,8 @@ def likely_mistake(case: Case, output: list[str]) -> str:
     """Names a mistake in the file that storing the output would hide. Returns "" if there is none."""
     if output[-1:] == ["[exit 127]"]:
         return "bash did not find a command. If that is intended, write the output yourself"
+    if output[-1:] != case.expected[-1:] and any(output[-1:] == [f"[exit {code}]"] for code in CRASH_CODES):
+        return f"netsplit crashed. If that is intended, write {output[-1]} yourself"
     for line in (line for line in case.expected if line not in output):
         if line.startswith("$ "):
             return f'"{line}" is indented, so it counts as output. Remove the indentation or the line'
@@ -120,16 +132,19 @@ def with_wildcards(expected: list[str], output: list[str]) -> list[str]:
     return next((form for form in (shortened, lines) if matches(form, output)), output)
 
 
-def prepare(folder: Path, program: Path) -> None:
+def prepare(folder: Path, program: Path, crash_file: Path) -> None:
     """Copies the data that commands read, so that no command can change the repository by accident."""
     for data in ("scenarios", "docs/courses", "docs/examples/split", "sim/programs", "tests/data", "tests/compat"):
         shutil.copytree(SOURCES / data, folder / data)
     wrapper = folder / "netsplit"
-    wrapper.write_text(f'#!/bin/bash\nexec -a ./netsplit {shlex.quote(str(program))} "$@"\n', encoding="utf-8")
+    words = {"program": shlex.quote(str(program)), "crash_file": shlex.quote(str(crash_file))}
+    wrapper.write_text(WRAPPER.format(codes="|".join(map(str, CRASH_CODES)), **words), encoding="utf-8")
     wrapper.chmod(0o755)
 
 
-def run(command: str, folder: Path) -> list[str]:
+def run(command: str, folder: Path, crash_file: Path) -> list[str]:
+    """Returns the printed lines and the exit code. If any call of netsplit crashed, its code replaces that of the command."""
+    crash_file.write_text("", encoding="utf-8")
     done = subprocess.run(
         ["bash", "-c", command],
         cwd=folder,
@@ -143,8 +158,9 @@ def run(command: str, folder: Path) -> list[str]:
     )
     text = done.stdout.replace(str(folder), "$PWD").expandtabs().rstrip()
     lines = [line.rstrip() for line in text.split("\n") if text and not PROGRESS.fullmatch(line)]
+    code = int(crash_file.read_text(encoding="utf-8") or done.returncode)
     # Printed text must not pass for the exit code.
-    return lines + ([f"[exit {done.returncode}]"] if done.returncode or lines != without_exit(lines) else [])
+    return lines + ([f"[exit {code}]"] if code or lines != without_exit(lines) else [])
 
 
 def main(program: Path, path: Path, writes: bool) -> int:
@@ -154,9 +170,9 @@ def main(program: Path, path: Path, writes: bool) -> int:
         sys.exit(f"{path}: the file is not UTF-8. Save it as UTF-8")
     cases = read_cases(path, lines)
     with tempfile.TemporaryDirectory() as name:
-        folder = Path(name).resolve()
-        prepare(folder, program)
-        outputs = [(case, run(case.command, folder)) for case in cases]
+        folder, crash_file = Path(name).resolve() / "home", Path(name).resolve() / "crash"
+        prepare(folder, program, crash_file)
+        outputs = [(case, run(case.command, folder, crash_file)) for case in cases]
     wrong = [(case, with_wildcards(case.expected, output)) for case, output in outputs if not matches(case.expected, output)]
     for case, output in wrong:
         print(f"{path}:{case.line}: $ {case.command}")
