@@ -6,6 +6,7 @@ const { spawn, spawnSync } = require("child_process"), { once } = require("event
 
 const [program, browser] = process.argv.slice(2), home = process.env.NETSPLIT_HOME;
 const there = fs.mkdtempSync(path.join(os.tmpdir(), "app-")), logs = path.join(home, "docs/examples/split");
+const unseenPartsSource = fs.readFileSync(path.join(home, "tests/support/unseen_parts.js"), "utf8");
 const call = (...words) => spawnSync(program, words, { encoding: "utf8" });
 
 /** Runs in the browser. It uses the unchanged pages in a frame, and returns what they show. */
@@ -17,6 +18,7 @@ async function drive({ cases, link, fingerprint, scenario, programs, otherOrigin
   const by = (id) => view.document.getElementById(id);
   const open = async (address) => {
     const frame = Object.assign(document.createElement("iframe"), { src: address, width: 1366, height: 768 });
+    // The frame is the reader's whole screen, whatever the size of the browser's window.
     await new Promise((loaded) => document.body.replaceChildren(Object.assign(frame, { onload: loaded })));
     view = frame.contentWindow;
   };
@@ -33,7 +35,7 @@ async function drive({ cases, link, fingerprint, scenario, programs, otherOrigin
       const addresses = [];
       view.history.replaceState = (_state, _title, address) => addresses.push(address);
       await until(() => addresses.length && by("run-line").textContent.replace(/\s/g, "").includes(fingerprint));
-      return { addresses, command: by("command").textContent };
+      return { addresses, command: by("command").textContent, unseen: unseenParts(view) };
     }
     if (by("report")) return answered().then(() => results(by("answer")));
     await until(() => !view.document.body.classList.contains("opening") || !by("complaint").hidden);
@@ -60,7 +62,8 @@ async function drive({ cases, link, fingerprint, scenario, programs, otherOrigin
         by("watch").click();
         await until(outcome);
       }
-      shown.push({ verdict: by("verdict").textContent, events: by("events").textContent, outcome: outcome() });
+      shown.push({ verdict: by("verdict").textContent, events: by("events").textContent, outcome: outcome(),
+        unseen: outcome() && unseenParts(by("frame").firstChild.contentWindow, view) });
     }
     return shown;
   }
@@ -96,7 +99,7 @@ const server = http.createServer(async (request, response) => {
   response.setHeader("Content-Type", type.startsWith("text") ? type + "; charset=utf-8" : type);
   if (request.url === "/") return response.end('<link rel="icon" href="data:,"><body><script src="drive.js"></script>');
   if (request.url === "/drive.js")
-    return response.end(`(${drive})(${JSON.stringify(task)}).catch(String).then((seen) => fetch("seen", {method: "POST", body: JSON.stringify(seen)}))`);
+    return response.end(`${unseenPartsSource}(${drive})(${JSON.stringify(task)}).catch(String).then((seen) => fetch("seen", {method: "POST", body: JSON.stringify(seen)}))`);
   if (request.url === "/seen") return response.end(String(server.emit("seen", await require("stream/consumers").json(request))));
   if (request.url.startsWith("/seen?")) {
     server.emit("seen", decodeURIComponent(request.url.slice("/seen?".length)));
@@ -195,6 +198,7 @@ async function main() {
   const opened = await inNewProfile({ link: "run.html#open=arena/3-2&do=" + zlib.deflateRawSync('{"seed": "9"}').toString("base64url"),
     fingerprint: fingerprintOf("arena/3-2", "--seed", "9").replaceAll(" ", "") });
   for (const address of opened.addresses) assert.equal(JSON.parse(carried(address, "do")).seed, "9");
+  assert.deepEqual(opened.unseen, []);
   assert.equal(opened.command, "./netsplit run 3-2-by-hand.json --seed 9");
 
   const mine = path.join(there, "mine.json"), sent = path.join(there, "sent.json");
@@ -217,6 +221,7 @@ async function main() {
   assert.equal(endless.verdict, "Stopped.");
   assert.match(failed.verdict, /Passed 4 of 5/);
   assert.match(failed.outcome, /not met/);
+  assert.deepEqual([failed.unseen, stacked.unseen], [[], []]);
   assert(failed.events && call("lab", "cart", "--stage", "5", "--program", `python3 ${there}/cart.py`, "-o", there).stdout.includes(failed.events));
   assert.match(refused.verdict, /program.py:4/);
 

@@ -94,6 +94,7 @@ TEST_CASE("Page Down leads through introduction, run, results and further runs t
   REQUIRE(shows(".before", "Un cable se rompe."));
   page_down();
   REQUIRE(shows("#title", "1 El corte"));
+  CHECK(unseen_parts() == "");
   browser().click("[data-language=en]");
   // Two questions, the end, the results.
   browser().type("body", std::string(kPageDown).append(kPageDown).append(kPageDown).append(kPageDown));

@@ -6,7 +6,9 @@
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <memory>
+#include <sstream>
 #include <thread>
 
 #include "gui/model/edit/draft.hpp"
@@ -56,6 +58,13 @@ std::string shown_text(const std::string& selector) {
 bool is_shown(const std::string& selector) {
   return browser().script("return String(document.querySelector('" + selector +
                           "').getClientRects().length > 0)") == "true";
+}
+
+std::string unseen_parts() {
+  std::ostringstream function;
+  function << std::ifstream(source_dir() + "/tests/support/unseen_parts.js").rdbuf();
+  settle();
+  return browser().script(function.str() + "return unseenParts(window).join('; ')");
 }
 
 std::string scene_label() { return browser().script("return document.getElementById('map').ariaLabel"); }

@@ -29,6 +29,7 @@ TEST_CASE("a replay plays, pauses and goes where the slider goes, without a netw
   browser().open(page.url() + "#t=0");
   CHECK(playhead() == 0);
   CHECK(painted("map") == "true");
+  CHECK(unseen_parts() == "");
 
   browser().click("#play");
   const std::int64_t once = playhead_after(0);
