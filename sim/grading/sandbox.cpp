@@ -28,8 +28,8 @@ constexpr Text kProgramStopped{"the program crashed or exceeded a limit, and ear
 constexpr Text kNoInterpreter{"not even a shipped program in {0} starts: {1}",
                               "no arranca ni siquiera un programa incluido en {0}: {1}"};
 constexpr Text kNoInterpreterHint{
-    "install that language and bubblewrap. Ubuntu 24.04 also needs an AppArmor profile for bwrap: see docs/teaching/grade.md. Use --no-sandbox only on a disposable machine",
-    "instale ese lenguaje y bubblewrap. Ubuntu 24.04 necesita además un perfil de AppArmor para bwrap: vea docs/es/calificar.md. Use --no-sandbox solo en una máquina desechable"};
+    "if the error names no cause, install that language and bubblewrap. Ubuntu 24.04 also needs an AppArmor profile for bwrap: see docs/teaching/grade.md. Use --no-sandbox only on a disposable machine",
+    "si el error no indica la causa, instale ese lenguaje y bubblewrap. Ubuntu 24.04 necesita además un perfil de AppArmor para bwrap: vea docs/es/calificar.md. Use --no-sandbox solo en una máquina desechable"};
 constexpr Text kNoScratchFolder{"no temporary folder can be made here",
                                 "no se puede crear una carpeta temporal aquí"};
 

@@ -9,7 +9,17 @@ modules=$(dirname -- "$0")
 # A run is short, and a batch starts one process for each core.
 quick='-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Xms32m'
 
+# An older Java would report syntax errors in netsplit's own sources. Java 8 calls itself 1.8.
+check_version() {
+  version=$(java -version 2>&1 </dev/null) || return 0
+  case $version in *' version "'[0-9]*) version=${version#*' version "'} ;; *) return 0 ;; esac
+  [ "${version%%[!0-9]*}" -lt 17 ] || return 0
+  echo "Java ${version%%\"*} is too old: netsplit needs JDK 17 or later. Install it, and put its java first in PATH." >&2
+  exit 2
+}
+
 compile() {
+  check_version
   # shellcheck disable=SC2086
   java $quick "$modules/NetsplitCompiler.java" "$1" "$modules/Netsplit.java" "$2" </dev/null
 }
