@@ -4,10 +4,10 @@ FROM debian:13 AS build
 RUN apt-get update && apt-get install -y --no-install-recommends git
 WORKDIR /netsplit
 COPY . .
-# The largest number of compilers that run at once. ./netsplit asks nproc, which obeys OMP_THREAD_LIMIT.
-ARG JOBS=4
-RUN OMP_THREAD_LIMIT=$JOBS ./netsplit build release
-RUN OMP_THREAD_LIMIT=$JOBS ./netsplit build web netsplit_engine
+# The number of compilers that run at once. Default: as many as the cores and the memory allow.
+ARG JOBS=
+RUN CMAKE_BUILD_PARALLEL_LEVEL=$JOBS ./netsplit build release
+RUN CMAKE_BUILD_PARALLEL_LEVEL=$JOBS ./netsplit build web netsplit_engine
 RUN cmake --install build/release --component program --prefix /installed --strip
 
 FROM debian:13

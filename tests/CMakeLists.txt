@@ -199,6 +199,7 @@ declare_test(reference_pages quick FOLDER scripts BUILDS netsplit
              COMMAND Python3::Interpreter "${tests}/reference_pages.py" ${program})
 # The scripts that select and run tests, and those that must fail CI.
 declare_test(scripts.runner quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/runner_test.py")
+declare_test(scripts.systems quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/systems_test.py")
 declare_test(scripts.transcript quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/transcript_test.py")
 declare_test(scripts.one_build slow FOLDER scripts NEEDS window COMMAND Python3::Interpreter "${tests}/scripts/one_build_test.py")
 declare_test(scripts.performance_page slow FOLDER scripts BUILDS netsplit NEEDS time

@@ -1,5 +1,5 @@
 # `./netsplit test`: selects tests, installs and builds what they need, and runs them with ctest.
-# tests/tiers.cmake declares the tests. Needs $here, $builds, $cores, to_accept, to_test, need, have, build and command_line.sh.
+# tests/tiers.cmake declares the tests. Needs $here, $builds, $jobs, to_accept, to_test, need, have, build and command_line.sh.
 
 . "$here/tests/test_counts.sh"
 . "$here/tests/test_records.sh"
@@ -165,7 +165,7 @@ run_label() (
   cd -- "$test_dir" || exit 2
   junit=${junit:-$scratch/junit.xml}
   # The counts are at the end of a test's output, which ctest would cut.
-  ctest --output-on-failure --no-label-summary -j "$cores" --output-junit "$junit" -L "$1" \
+  ctest --output-on-failure --no-label-summary -j "$jobs" --output-junit "$junit" -L "$1" \
     --test-output-size-passed 10000000 --test-output-size-failed 10000000 "${for_ctest[@]}" 2>&1 | hold_closing_lines "$scratch/closing"
   code=$?
   [[ ! -f $junit ]] || tell 'test cases run:' 'casos de prueba ejecutados:' "$(count_cases "$junit")"

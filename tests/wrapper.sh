@@ -46,7 +46,7 @@ END
 printf '#!/bin/sh\n' >"$there/bin/em++"
 chmod +x "$there"/bin/*
 export PATH=$there/bin:$PATH NETSPLIT_NO_APT=1 LC_ALL=C.UTF-8
-unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR CONDA_PREFIX NETSPLIT_PRECOMPILE GLIBC_TUNABLES
+unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR CONDA_PREFIX NETSPLIT_PRECOMPILE GLIBC_TUNABLES CI CMAKE_BUILD_PARALLEL_LEVEL
 cd -- "$there"
 netsplit() { ./netsplit "$@" 2>err; }
 calls() { [[ ! -f calls ]] || grep -c -- "${1:-}" calls || true; }
@@ -157,7 +157,7 @@ grep -q ';cluster;' build/release/CMakeCache.txt || fail 'the protocol "register
 echo '— the percentage grows before the first step ends'
 : >said
 timeout 600 sh -c 'until grep -q "building ([1-9][0-9] %)" said; do sleep 0.1; done' |
-  cores=2 language=en bash -c '. sim/install/command_line.sh; . sim/install/build_progress.sh
+  jobs=2 language=en bash -c '. sim/install/command_line.sh; . sim/install/build_progress.sh
     progress building "15000 one.o"' 2>said || fail "the progress is: $(<said)"
 
 echo '— --ascii does not change a path'

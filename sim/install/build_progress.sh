@@ -1,4 +1,4 @@
-# Progress of a build, for ./netsplit: the percentage and the time left. Needs $cores and command_line.sh.
+# Progress of a build, for ./netsplit: the percentage and the time left. Needs $jobs and command_line.sh.
 
 # planned DIR [TARGET…]: prints "COST OBJECT" for each file that ninja will compile. Compilers need about 0.13 s per kilobyte of
 # sources and 3 s for the headers of a unit, so a cost is the size of the sources plus 25 000.
@@ -44,7 +44,7 @@ count_step() {
   cost=${costs[$3]:-0}
   if ((${#costs[@]} == 0)); then cost=1 total=$2 finished=$(($1 - 1)); fi
   ((finished += cost))
-  ((busy = left < cores ? left : cores - 1))
+  ((busy = left < jobs ? left : jobs - 1))
   ((work = finished + (left ? busy * (total - finished) / left / 2 : 0)))
   ((percent = work * 100 / total, expected = work ? (SECONDS - begun) * total / work : 0))
 }

@@ -24,7 +24,7 @@ record_profile() {
   find "$dir" -name '*.gcda' -delete
   tell 'running the shipped scenarios for a profile' 'ejecutando los escenarios incluidos para obtener un perfil'
   # A child process writes no counts, so each run gets a process of its own.
-  { find "$here/scenarios" -name '*.json' -print0 | xargs -0 -n 1 -P "$cores" "$dir/netsplit" run -q &&
+  { find "$here/scenarios" -name '*.json' -print0 | xargs -0 -n 1 -P "$jobs" "$dir/netsplit" run -q &&
     "$dir/netsplit" run -q "$here/tests/bench/peers/push.json" --set /nodes/n/count=50000 --set /length=40s
   } >"$dir/profile.log" 2>&1 || failed "$dir/profile.log" 'recording the profile'
   configure portable -DNETSPLIT_PROFILE=use

@@ -34,6 +34,6 @@ own_page() {  # own_page VERB: its lines, and the variables that all these verbs
   awk -v verb="$1" '
     $1 == "./netsplit" { on = $2 == verb; found = found || on }
     /^ *$/ { on = 0 }
-    found && $1 ~ /^NETSPLIT_/ { if (!variables++) print ""; on = 1 }
+    found && $1 ~ /^[A-Z_]+=/ { if (!variables++) print ""; on = 1 }
     on'
 }
