@@ -13,6 +13,15 @@ compile_quickly(netsplit_test_support)
 unity(support ${support_sources})
 use_units(netsplit_test_support)
 
+# The checks of the sources need no library, so CI runs them before it compiles the product.
+file(GLOB tidy_sources CONFIGURE_DEPENDS "tidy/*_test.cpp")
+add_executable(tidy_tests ${tidy_sources} support/layers.cpp support/markdown.cpp support/sources.cpp)
+target_link_libraries(tidy_tests PRIVATE netsplit_test_main netsplit_paths fmt::fmt)
+target_compile_options(tidy_tests PRIVATE ${least_optimised})
+unity(tidy ${tidy_sources})
+use_units(tidy_tests)
+declare_cases(tidy quick tidy_tests "~[.]" FOLDER tidy)
+
 # The program with a protocol that fails: its own make_registry comes before the library's.
 add_executable(netsplit_failing cli/failing/registry.cpp)
 target_link_libraries(netsplit_failing PRIVATE netsplit_main)
@@ -24,18 +33,18 @@ set(cli_programs netsplit netsplit_only_basic netsplit_page netsplit_failing)
 set(clusters_programs netsplit)
 set(gui_programs netsplit)
 set(systems_programs netsplit)
-set(tidy_programs netsplit)
+set(docs_programs netsplit)
 set(cli_slow BUILDS netsplit_families)
 set(run_libraries rt)  # timer_create(), before glibc 2.34
 set(gui_libraries netsplit_gui_model)
 # The commands of the documentation write pages and take screenshots.
-set(tidy_slow BUILDS netsplit_page)
+set(docs_slow BUILDS netsplit_page)
 if(NETSPLIT_GUI OR NETSPLIT_CONFIGURATIONS)
-  list(APPEND tidy_slow netsplit_gui NEEDS window)
+  list(APPEND docs_slow netsplit_gui NEEDS window)
 endif()
 
 file(GLOB_RECURSE test_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" "*_test.cpp")
-list(FILTER test_sources EXCLUDE REGEX "^(bench|fuzz|support|gui/window|gui/replay|compat)/")
+list(FILTER test_sources EXCLUDE REGEX "^(bench|fuzz|support|tidy|gui/window|gui/replay|compat)/")
 list(TRANSFORM test_sources REPLACE "[/.].*" "" OUTPUT_VARIABLE folders)
 list(REMOVE_DUPLICATES folders)
 # These include headers that clash with those of their neighbours.

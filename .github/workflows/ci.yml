@@ -29,3 +29,16 @@ jobs:
           key: ci-${{ github.sha }}
           restore-keys: ci-
       - run: .ci/run
+
+  # The two commands of the README, as a user without root runs them.
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - run: ./netsplit run netsplits/two-halves
+      - run: ./netsplit test --acceptance

@@ -24,7 +24,7 @@ jobs:
             build/web/netsplit-engine.js
       # The site in the portable archive opens from a disk, so it has no labs.
       - run: ./netsplit page --app --python --manual -o site
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
 
@@ -41,7 +41,7 @@ jobs:
         with:
           name: debian
           path: build
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         env:
           CONDA_OVERRIDE_GLIBC: "2.28"
         with:
@@ -59,4 +59,4 @@ jobs:
       id-token: write
     environment: github-pages
     steps:
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5

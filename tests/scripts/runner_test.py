@@ -174,11 +174,20 @@ class RunnerTest(unittest.TestCase):
         self.expect("-LE acceptance", ["net", "story"])
         self.expect("--all --status", [])
         self.assertRegex(self.output, r"\nquick +- +not run")
-        steps = re.findall(r"^\./netsplit test ?(.*)", (SOURCES / ".ci/run").read_text(), re.MULTILINE)
+        first, *steps = re.findall(r"^step test ?(.*)", (SOURCES / ".ci/run").read_text(), re.MULTILINE)
+        self.assertEqual(first, "tidy")
         for step, tests in zip(steps, (["golden", "first", "second"], ["net", "story"], ["story.slow", "replay"]), strict=True):
             self.expect(step, tests)
         self.expect("--all", GROUPS)
         self.expect("", ["net", "story", "first", "second"])
+
+    def test_ci_runs_every_step_after_a_failure_and_names_the_failed_ones(self):
+        shutil.copytree(SOURCES / ".ci", self.root / ".ci")
+        self.write("netsplit", '#!/bin/sh\necho "$*"\ncase "$*" in fmt* | *--acceptance) exit 8 ;; esac\n')
+        done = subprocess.run([self.root / ".ci/run"], capture_output=True, text=True)
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stdout, r"(?s)fmt --check\n.*test tidy\ntidy --new\ntest --acceptance\n.*test --slow")
+        self.assertEqual(done.stderr, "failed step: ./netsplit fmt --check\nfailed step: ./netsplit test --acceptance\n")
 
     def test_only_acceptance_runs_without_catch2(self):
         self.write("CMakeLists.txt", PROJECT + ACCEPTANCE + 'set(Catch2_DIR Catch2_DIR-NOTFOUND CACHE PATH "" FORCE)')
