@@ -31,6 +31,14 @@ function(use_units)
   set_target_properties(${ARGN} PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_MODE GROUP)
 endfunction()
 
+# require_every_case(target…): a switch over an enumeration, such as VerbEffect, does not compile if it lacks a case. Protocols
+# are exempt, because users add their own.
+function(require_every_case)
+  foreach(target IN LISTS ARGN)
+    target_compile_options(${target} PRIVATE -Werror=switch)
+  endforeach()
+endfunction()
+
 # objects_of(RESULT part…): the object files of these parts.
 function(objects_of result)
   list(TRANSFORM ARGN REPLACE ".+" "$<TARGET_OBJECTS:netsplit_\\0>" OUTPUT_VARIABLE objects)
@@ -155,6 +163,7 @@ endforeach()
 # SQLiteCpp may add -pthread, which would disable the precompiled header of other parts.
 target_link_libraries(netsplit_tools PRIVATE SQLiteCpp netsplit::file_libraries)
 target_link_libraries(netsplit_commands PRIVATE netsplit::file_libraries)
+require_every_case(netsplit_kernel netsplit_recorders netsplit_tools netsplit_texts netsplit_commands)
 # Processors predict the branches of the event loop better than a jump through a table.
 if(NOT EMSCRIPTEN)
   target_compile_options(netsplit_kernel PRIVATE -fno-jump-tables)

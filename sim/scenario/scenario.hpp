@@ -178,7 +178,31 @@ enum class Undo : std::uint8_t {
   weather,
 };
 
-/// Each verb of the timeline declares these.
+/// What a verb does to links or nodes. Code outside `scenario` and `run` asks for the effect, not for the
+/// verb. To select several effects, it uses a switch without a default, so that a new effect does not compile
+/// until each such place has a case for it.
+enum class VerbEffect : std::uint8_t {
+  cuts_links,
+  holds_messages,  ///< links deliver their messages when the step ends
+  impairs_links,   ///< links lose or delay some messages
+  resets_connections,
+  taps_links,      ///< a node reads, repeats or changes the messages of others
+  restores_links,  ///< ends an earlier step on links
+  stops_nodes,     ///< nodes are down without a warning, from the step's begin to its end
+  churns_nodes,    ///< nodes go down and return at random times while the step lasts
+  reboots_nodes,   ///< nodes go down, and return by themselves with another address or size
+  removes_nodes,   ///< nodes shut down gracefully, and are absent
+  pauses_nodes,
+  slows_nodes,
+  skews_clocks,
+  restarts_nodes,  ///< nodes that are down start again
+  adds_nodes,      ///< absent nodes start
+  resumes_nodes,
+  sets_parameters,
+  gives_commands,
+};
+
+/// Each verb of the timeline declares these as `traits`, and its VerbEffect as `effect`.
 struct VerbTraits {
   /// Its key in a file.
   std::string_view word;
@@ -191,12 +215,14 @@ struct VerbTraits {
 
 namespace verbs {
 struct Split {
+  static constexpr VerbEffect effect = VerbEffect::cuts_links;
   static constexpr VerbTraits traits{"split", VerbRole::fault, Undo::links};
   Pairs pairs;
   /// A firewall answers each packet of a connection with a reset.
   bool rejects = false;
 };
 struct Cut {
+  static constexpr VerbEffect effect = VerbEffect::cuts_links;
   static constexpr VerbTraits traits{"cut", VerbRole::fault, Undo::links};
   Pairs pairs;
   /// As in Split.
@@ -204,16 +230,19 @@ struct Cut {
 };
 /// Each end of an open connection gets a reset, if the link from that end is among the pairs.
 struct Reset {
+  static constexpr VerbEffect effect = VerbEffect::resets_connections;
   static constexpr VerbTraits traits{"reset", VerbRole::fault, Undo::nothing};
   Pairs pairs;
 };
 /// No fault: all splits and cuts.
 struct Heal {
+  static constexpr VerbEffect effect = VerbEffect::restores_links;
   static constexpr VerbTraits traits{"heal", VerbRole::repair, Undo::nothing};
   FaultId fault = kNoFault;
 };
 /// With their disks, nodes lose their durable state as well.
 struct Crash {
+  static constexpr VerbEffect effect = VerbEffect::stops_nodes;
   static constexpr VerbTraits traits{
       "crash", VerbRole::fault, Undo::restart, {"{1} {0:is|are} down", "{0:cae|caen} {1}"}};
   NodeSelection nodes;
@@ -224,6 +253,7 @@ struct Crash {
   bool renames = false;
 };
 struct Restart {
+  static constexpr VerbEffect effect = VerbEffect::restarts_nodes;
   static constexpr VerbTraits traits{"restart",
                                      VerbRole::repair,
                                      Undo::nothing,
@@ -234,11 +264,13 @@ struct Restart {
   bool renames = false;
 };
 struct Pause {
+  static constexpr VerbEffect effect = VerbEffect::pauses_nodes;
   static constexpr VerbTraits traits{
       "pause", VerbRole::fault, Undo::resume, {"{1} {0:is|are} paused", "{1} {0:entra|entran} en pausa"}};
   NodeSelection nodes;
 };
 struct Resume {
+  static constexpr VerbEffect effect = VerbEffect::resumes_nodes;
   static constexpr VerbTraits traits{"resume",
                                      VerbRole::repair,
                                      Undo::nothing,
@@ -247,6 +279,7 @@ struct Resume {
 };
 /// New drift (parts per 10^12), step of the wall clock, or both.
 struct Skew {
+  static constexpr VerbEffect effect = VerbEffect::skews_clocks;
   static constexpr VerbTraits traits{"skew", VerbRole::fault, Undo::nothing};
   NodeSelection nodes;
   std::optional<std::int64_t> drift;
@@ -254,26 +287,31 @@ struct Skew {
 };
 /// Factor in thousandths.
 struct Slow {
+  static constexpr VerbEffect effect = VerbEffect::slows_nodes;
   static constexpr VerbTraits traits{"slow", VerbRole::fault, Undo::speed};
   NodeSelection nodes;
   std::int64_t factor = 1000;
 };
 struct Degrade {
+  static constexpr VerbEffect effect = VerbEffect::impairs_links;
   static constexpr VerbTraits traits{"degrade", VerbRole::fault, Undo::links};
   Pairs pairs;
   LinkChange change;
 };
 struct Hold {
+  static constexpr VerbEffect effect = VerbEffect::holds_messages;
   static constexpr VerbTraits traits{"hold", VerbRole::fault, Undo::links};
   Pairs pairs;
 };
 /// No fault: all holds.
 struct Release {
+  static constexpr VerbEffect effect = VerbEffect::restores_links;
   static constexpr VerbTraits traits{"release", VerbRole::repair, Undo::nothing};
   FaultId fault = kNoFault;
 };
 /// Changes a parameter of the layer of that name in every stack of the nodes that has it.
 struct Set {
+  static constexpr VerbEffect effect = VerbEffect::sets_parameters;
   static constexpr VerbTraits traits{
       "set",
       VerbRole::operation,
@@ -292,6 +330,7 @@ struct Set {
   std::uint32_t stop_after = 0;
 };
 struct Do {
+  static constexpr VerbEffect effect = VerbEffect::gives_commands;
   static constexpr VerbTraits traits{
       "do",
       VerbRole::operation,
@@ -315,6 +354,7 @@ struct Do {
 };
 /// An intruder listens on links.
 struct Intrude {
+  static constexpr VerbEffect effect = VerbEffect::taps_links;
   static constexpr VerbTraits traits{"intrude", VerbRole::fault, Undo::links};
   Intrusion kind = Intrusion::overhear;
   NodeId by = kNobody;
@@ -331,11 +371,13 @@ struct Intrude {
 };
 /// Absent nodes come up; nodes that are up say goodbye and are absent.
 struct Join {
+  static constexpr VerbEffect effect = VerbEffect::adds_nodes;
   static constexpr VerbTraits traits{
       "join", VerbRole::operation, Undo::leave, {"{1} {0:starts|start}", "{0:arranca|arrancan} {1}"}};
   NodeSelection nodes;
 };
 struct Leave {
+  static constexpr VerbEffect effect = VerbEffect::removes_nodes;
   static constexpr VerbTraits traits{
       "leave", VerbRole::operation, Undo::join, {"{1} {0:leaves|leave}", "{0:se va|se van} {1}"}};
   /// terminationGracePeriodSeconds of Kubernetes.
@@ -350,6 +392,7 @@ struct Leave {
 };
 /// Nodes go down and come back after `away` under another address.
 struct Move {
+  static constexpr VerbEffect effect = VerbEffect::reboots_nodes;
   static constexpr VerbTraits traits{
       "move",
       VerbRole::fault,
@@ -360,6 +403,7 @@ struct Move {
 };
 /// While it lasts, each node alternates between up and down for times of these laws.
 struct Churn {
+  static constexpr VerbEffect effect = VerbEffect::churns_nodes;
   static constexpr VerbTraits traits{"churn", VerbRole::fault, Undo::churn};
   NodeSelection nodes;
   Law up;
@@ -368,6 +412,7 @@ struct Churn {
 };
 /// Trouble of a preset, by its position among weather_presets(), with the calendar `speed` times as fast.
 struct Weather {
+  static constexpr VerbEffect effect = VerbEffect::impairs_links;
   static constexpr VerbTraits traits{"weather", VerbRole::fault, Undo::weather};
   Pairs pairs;
   std::size_t preset = 0;
@@ -375,6 +420,7 @@ struct Weather {
 };
 /// Nodes go down and come back after `away` with another size.
 struct Resize {
+  static constexpr VerbEffect effect = VerbEffect::reboots_nodes;
   static constexpr VerbTraits traits{"resize",
                                      VerbRole::fault,
                                      Undo::by_itself,
@@ -394,6 +440,7 @@ using Verb = std::variant<verbs::Split, verbs::Cut, verbs::Heal, verbs::Crash, v
                           verbs::Churn, verbs::Weather, verbs::Resize, verbs::Reset>;
 
 const VerbTraits& traits_of(const Verb& verb);
+VerbEffect effect_of(const Verb& verb);
 bool rejects_packets(const Verb& verb);
 bool renames_nodes(const Verb& verb);
 /// The verb's word in a file: "split", "cut", …

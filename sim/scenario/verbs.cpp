@@ -394,6 +394,10 @@ const VerbTraits& traits_of(const Verb& verb) {
   return std::visit([](const auto& of) -> const VerbTraits& { return of.traits; }, verb);
 }
 
+VerbEffect effect_of(const Verb& verb) {
+  return std::visit([](const auto& of) { return of.effect; }, verb);
+}
+
 bool rejects_packets(const Verb& verb) {
   return std::visit(
       [](const auto& of) {
