@@ -54,7 +54,7 @@ class TranscriptTest(unittest.TestCase):
             self.assertEqual(self.text, text)
 
     def test_a_crash_fails_behind_a_pipe_and_is_never_stored(self):
-        for ending in ("exit 4", "ulimit -c 0; kill -SEGV $$", "ulimit -c 0; kill -ABRT $$"):
+        for ending in ("exit 4", "ulimit -c 0; kill -SEGV $$", "kill -KILL $$"):
             for rest in ("| cat", "; true", "|| echo"):
                 text = f"$ ./netsplit -c '{ending}' {rest}\n  [...]\n$ true\n"
                 self.assertEqual(self.play(text, write="1", program="/bin/bash"), 1)
@@ -68,6 +68,7 @@ class TranscriptTest(unittest.TestCase):
 
     def test_an_intended_crash_is_written_as_the_exit_code(self):
         self.assertEqual(self.play("$ ./netsplit -c 'exit 4' | cat\n  [exit 4]\n", program="/bin/bash"), 0)
+        self.assertEqual(self.play("$ ./netsplit -c 'echo no >&2; kill -KILL $$'\n  no\n  [exit 137]\n", program="/bin/bash"), 0)
 
     def test_exit_code_0_may_be_written(self):
         self.assertEqual(self.play("$ true\n  [exit 0]\n"), 0)

@@ -9,6 +9,7 @@ import os
 import re
 import shlex
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
@@ -21,11 +22,13 @@ ANY_TEXT, ANY_LINES = "[..]", "[...]"
 # Batches and hunts print these lines only if the machine is slow.
 PROGRESS = re.compile((SOURCES / "tests/support/progress_lines.txt").read_text(encoding="utf-8").strip())
 
-# Exit code 4, or SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE or SIGSEGV.
-CRASH_CODES = (4, 132, 133, 134, 135, 136, 139)
+# Exit code 4, and death by any signal but those that a command sends on purpose.
+CRASH_CODES = [4] + [128 + number for number in range(1, 32) if number not in (signal.SIGINT, signal.SIGPIPE, signal.SIGTERM)]
 # A pipe or a later command hides the exit code, so the wrapper notes a crash in a file. The subshell keeps the program's name.
+# The wrapper's own report of a signal has a process id, so it is discarded.
 WRAPPER = """#!/bin/bash
-(exec -a ./netsplit {program} "$@")
+exec {{errors}}>&2 2>/dev/null
+(exec -a ./netsplit {program} "$@" 2>&$errors {{errors}}>&-)
 code=$?
 case $code in {codes}) echo $code >{crash_file} ;; esac
 exit $code
