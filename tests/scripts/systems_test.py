@@ -87,6 +87,10 @@ class Messages(System):
             name = re.escape(release.split('"')[1])
             self.refused("./netsplit run x", rf"(?s)^netsplit: {name} lacks .*portable archive.*env create -f ")
 
+    def test_a_missing_compiler_in_cxx_is_named_and_a_launcher_works(self):
+        self.refused("./netsplit run x", r'^netsplit: CXX is "g\+\+-99", which does not start', CXX="g++-99")
+        self.assertEqual(self.call("./netsplit build", CXX="env g++"), 0, self.message)
+
     def test_ubuntu_24_04_installs_its_packages(self):
         self.without_libraries("ID=ubuntu\nVERSION_CODENAME=noble\nUBUNTU_CODENAME=noble")
         self.call("./netsplit run x")
@@ -97,12 +101,12 @@ class Messages(System):
         for command in ("run x", "test --acceptance", "test", "gui"):
             if command.startswith("test"):
                 shutil.copytree(SOURCES / "tests", self.home / "tests", ignore=only_scripts, dirs_exist_ok=True)
-            self.refused(f"./netsplit {command}", r": sudo dnf install gcc-c\+\+ boost-devel( [\w-]+-devel)+\n$", CXX="none")
+            self.refused(f"./netsplit {command}", r": sudo dnf install gcc-c\+\+ boost-devel( [\w-]+-devel)+\n$")
         self.refused("./netsplit setup no-such-package", "no Fedora package .*: no-such-package")
 
     def test_the_manual_has_the_dnf_line_that_the_script_prints(self):
         self.without_libraries("ID=fedora")
-        self.call("./netsplit run x", CXX="none")
+        self.call("./netsplit run x")
         manual = (SOURCES / "docs/install.md").read_text().replace("\\\n", "")
         listed = re.search(r"dnf install (.*)", manual)[1].split()
         self.assertLessEqual(set(self.message.split("dnf install")[1].split()), set(listed))
@@ -195,6 +199,14 @@ class Compilers(System):
         self.write("failure", "sim/gcc.cpp:3:1: error: 'Killed' was not declared\n    3 | Killed out_of_memory;")
         self.assertEqual(self.jobs(code=2), [16])
         self.assertIn("was not declared", self.message)
+
+    def test_ci_shows_every_error_and_the_cause_of_a_failed_link(self):
+        self.write("most", 0)
+        errors = "".join(f"a.cpp:{line}:1: error: wrong\n" + "note\n" * 9 for line in range(15))
+        self.write("failure", errors + "ld: a.o: undefined reference to `f()'\ncollect2: error: ld returned 1 exit status")
+        self.jobs(code=2, CI="true")
+        self.assertEqual(self.message.count("error: wrong"), 15)
+        self.assertIn("undefined reference", self.message)
 
 
 class Conda(unittest.TestCase):
