@@ -7,6 +7,31 @@
 namespace netsplit::gui {
 namespace {
 
+/// Whether the verb changes links without cutting them.
+bool troubles_links(const Verb& verb) {
+  switch (effect_of(verb)) {
+    case VerbEffect::holds_messages:
+    case VerbEffect::impairs_links: return true;
+    case VerbEffect::cuts_links:
+    case VerbEffect::resets_connections:
+    case VerbEffect::taps_links:
+    case VerbEffect::restores_links:
+    case VerbEffect::stops_nodes:
+    case VerbEffect::churns_nodes:
+    case VerbEffect::reboots_nodes:
+    case VerbEffect::removes_nodes:
+    case VerbEffect::pauses_nodes:
+    case VerbEffect::slows_nodes:
+    case VerbEffect::skews_clocks:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::adds_nodes:
+    case VerbEffect::resumes_nodes:
+    case VerbEffect::sets_parameters:
+    case VerbEffect::gives_commands: break;
+  }
+  return false;
+}
+
 /// Tells what the network does to each pair: 0 is nothing, else 1 + LinkLook::Kind; the worst counts.
 class Pairing {
  public:
@@ -46,13 +71,8 @@ bool leaves_out_links(const Moment& moment) {
   if (moment.links.size() < Moment::kMostLinks) return false;
   // Cuts are told by the pairs that do not reach each other.
   const auto& steps = moment.blueprint->scenario.timeline;
-  for (std::size_t f = 0; f < moment.acting.size() && f < steps.size(); ++f) {
-    const Verb& verb = steps[f].verb;
-    if (moment.acting[f] &&
-        (std::holds_alternative<verbs::Degrade>(verb) || std::holds_alternative<verbs::Hold>(verb) ||
-         std::holds_alternative<verbs::Weather>(verb)))
-      return true;
-  }
+  for (std::size_t f = 0; f < moment.acting.size() && f < steps.size(); ++f)
+    if (moment.acting[f] && troubles_links(steps[f].verb)) return true;
   return false;
 }
 

@@ -6,6 +6,8 @@
 #include <set>
 
 #include "sim/node/registry.hpp"
+#include "sim/scenario/node_states.hpp"
+#include "sim/scenario/verbs.hpp"
 
 namespace netsplit::batch {
 namespace {
@@ -58,16 +60,14 @@ void add_faults(const Scenario& scenario, const NodeSet& members, std::uint64_t 
     return nodes.size() - set_difference(nodes, members).size();
   };
   for (const Step& step : scenario.timeline) {
-    if (const auto* crash = std::get_if<verbs::Crash>(&step.verb)) {
-      const std::size_t crashed = members_in(crash->nodes.resolve(seed));
+    if (effect_of(step.verb) == VerbEffect::stops_nodes) {
+      const std::size_t crashed = members_in(selections_of(step.verb).front().resolve(seed));
       contestant.has_crash = contestant.has_crash || crashed > 0;
       contestant.is_minority_crash =
           scenario.timeline.size() == 1 && step.times < 2 && crashed > 0 && 2 * crashed < members.size();
     }
-    const auto* split = std::get_if<verbs::Split>(&step.verb);
-    const auto* cut = std::get_if<verbs::Cut>(&step.verb);
-    if (split == nullptr && cut == nullptr) continue;
-    const auto sides = resolve_sides(split != nullptr ? split->pairs.sides : cut->pairs.sides, seed);
+    if (effect_of(step.verb) != VerbEffect::cuts_links) continue;
+    const auto sides = resolve_sides(pairs_of(step.verb)->sides, seed);
     if (std::ranges::count_if(sides, [&](const NodeSet& side) { return members_in(side) > 0; }) > 1)
       contestant.has_partition = true;
   }

@@ -212,7 +212,7 @@ class Analyst {
     const std::vector<RowId> rows = rows_to(walker_.graph().row_of(story_.marks()[chain.mark].event));
     for (std::map<FaultId, RowId> marks;
          const FaultId step : steps_touching({rows.begin(), rows.end()}, marks))
-      if (std::holds_alternative<verbs::Set>(simulation_.step_of(step).verb) &&
+      if (effect_of(simulation_.step_of(step).verb) == VerbEffect::sets_parameters &&
           may_blame(step, &confirmed_.needed) && !names_fault(chain, step))
         add_branch(chain, why_fault(simulation_, story_, step));
   }

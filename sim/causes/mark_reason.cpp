@@ -196,7 +196,7 @@ ReasonWords reason_words(const ToldMark& mark, const Story& story, const Bluepri
       const UserText fault = fault_in_sentence(reason.fault, blueprint);
       const auto& steps = blueprint.scenario.timeline;
       const bool is_command = reason.fault.index() < steps.size() &&
-                              std::holds_alternative<verbs::Do>(steps[reason.fault.index()].verb);
+                              effect_of(steps[reason.fault.index()].verb) == VerbEffect::gives_commands;
       if (began == mark.time) return {say(is_command ? kBecauseCommand : kActed, fault)};
       return {say(kBeganThere, fault, time_text(began, blueprint), fault_scope(reason.fault, blueprint)),
               true};

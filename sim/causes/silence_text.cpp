@@ -236,7 +236,7 @@ UserText backoff_text(FaultId fault, SimTime end, const Story& story, const Blue
   std::erase_if(own, [&](const RetransmissionWait& b) { return b.healed != fault; });
   constexpr Text kNewConnection{"a new connection does not wait", "una conexión nueva no espera"};
   const bool has_restarted = !own.empty() && fault.index() < blueprint.scenario.timeline.size() &&
-                             std::holds_alternative<verbs::Crash>(blueprint.step(fault).verb) &&
+                             effect_of(blueprint.step(fault).verb) == VerbEffect::stops_nodes &&
                              contains(blueprint.steps[fault.index()].nodes, own.front().to);
   return with_remark(backoff_text(own, blueprint), has_restarted ? say(kNewConnection) : UserText{});
 }

@@ -31,13 +31,33 @@ constexpr Text kBeginsWithin{"{0} (allowed error: ± {1})", "{0} (error admitido
 
 constexpr std::size_t kMostSuspects = 40;
 
+/// The position in kFaultKinds. Nothing if a mystery cannot ask for such a step.
 std::optional<std::size_t> kind_of(const Verb& verb) {
-  // In the order of kFaultKinds.
-  constexpr std::string_view kWords[] = {"crash", "pause", "slow", "cut", "degrade"};
-  const std::string_view word = word_of(verb) == "split" ? "cut" : word_of(verb);
-  const auto* const found = std::find(std::begin(kWords), std::end(kWords), word);
-  if (found == std::end(kWords)) return {};
-  return static_cast<std::size_t>(found - std::begin(kWords));
+  enum Position : std::uint8_t { crash, pause, slow, cut, degrade };
+  switch (effect_of(verb)) {
+    case VerbEffect::stops_nodes: return crash;
+    case VerbEffect::pauses_nodes: return pause;
+    case VerbEffect::slows_nodes: return slow;
+    case VerbEffect::cuts_links: return cut;
+    case VerbEffect::impairs_links:
+      // Weather has no single fault to ask for.
+      if (traits_of(verb).undo == Undo::weather) break;
+      return degrade;
+    case VerbEffect::holds_messages:
+    case VerbEffect::resets_connections:
+    case VerbEffect::taps_links:
+    case VerbEffect::restores_links:
+    case VerbEffect::churns_nodes:
+    case VerbEffect::reboots_nodes:
+    case VerbEffect::removes_nodes:
+    case VerbEffect::skews_clocks:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::adds_nodes:
+    case VerbEffect::resumes_nodes:
+    case VerbEffect::sets_parameters:
+    case VerbEffect::gives_commands: break;
+  }
+  return {};
 }
 
 const Step& only_fault(const Blueprint& blueprint, const Run& run) {

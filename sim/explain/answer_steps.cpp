@@ -127,7 +127,7 @@ void StepChooser::add_events(const std::vector<causes::Analysis::Event>& events,
         event.fault != kNoFault && story_.span_of(event.fault, event.time).first == event.time;
     // A churn stops its nodes long after it has begun.
     const bool follows_begin = event.fault != kNoFault && event.stopped != kNobody &&
-                               !std::holds_alternative<verbs::Churn>(simulation_.step_of(event.fault).verb);
+                               effect_of(simulation_.step_of(event.fault).verb) != VerbEffect::churns_nodes;
     if (event.mark < story_.marks().size()) {
       const ToldMark& mark = story_.marks()[event.mark];
       add_mark(event.mark,

@@ -39,7 +39,7 @@ SimTime first_disturbance(const Simulation& simulation) {
   for (const Receipt& receipt : simulation.receipts()) {
     const Step& step = simulation.step_of(receipt.fault);
     if (receipt.begun != 0 && receipt.first_begin > kStart &&
-        (step.named || !std::holds_alternative<verbs::Do>(step.verb)))
+        (step.named || effect_of(step.verb) != VerbEffect::gives_commands))
       first = std::min(first, receipt.first_begin);
   }
   return first;

@@ -109,7 +109,7 @@ bool helps_requests(const OtherRuns::One& one, bool is_of_requests, const Bluepr
 
 /// A command without a name, such as the first request of a run.
 bool sets_the_scene(FaultId step, const Blueprint& blueprint) {
-  return std::holds_alternative<verbs::Do>(blueprint.step(step).verb) && !blueprint.step(step).named;
+  return effect_of(blueprint.step(step).verb) == VerbEffect::gives_commands && !blueprint.step(step).named;
 }
 
 UserText listed_faults(const std::vector<UserText>& faults) {

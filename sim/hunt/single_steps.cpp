@@ -3,6 +3,7 @@
 #include "sim/hunt/edit/node_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/node_states.hpp"
+#include "sim/scenario/verbs.hpp"
 
 #include <algorithm>
 
@@ -42,7 +43,7 @@ std::optional<Json> occurrence_of(const Record& begin, const Json& written, cons
   Json step = Json::object(), details = written;
   step.add("at", text_of_time(begin.time - kStart + Duration{follows_event ? 1 : 0}));
   for (const std::string_view key : {"at", "after", "every", "times", "draw", "name"}) drop(details, key);
-  if (!std::holds_alternative<verbs::Degrade>(read.verb)) drop(details, "delay");
+  if (!has_own_key(read.verb, "delay")) drop(details, "delay");
   for (const JsonMember& member : details.members()) step.add(member.key, member.value);
 
   auto sides = named_sides(begin.fault, static_cast<std::uint32_t>(begin.a), blueprint);
@@ -62,7 +63,7 @@ std::optional<Json> occurrence_of(const Record& begin, const Json& written, cons
 Json singles_of(const Step& read, const Json& written, const StepLog& log, const Simulation& run) {
   if (!is_compound(read)) return Json::array({written});
   const SimTime verdict = run.judge().judgements().front().decided.value_or(kForever);
-  const bool is_churn = std::holds_alternative<verbs::Churn>(read.verb);
+  const bool is_churn = effect_of(read.verb) == VerbEffect::churns_nodes;
   Json singles = Json::array();
   for (const Record& record : log.records) {
     if (record.fault != read.id || record.time > verdict ||
@@ -80,7 +81,7 @@ Json singles_of(const Step& read, const Json& written, const StepLog& log, const
 }  // namespace
 
 bool is_compound(const Step& step) {
-  return step.every || std::holds_alternative<verbs::Churn>(step.verb) || selects_by_state(step.verb) ||
+  return step.every || effect_of(step.verb) == VerbEffect::churns_nodes || selects_by_state(step.verb) ||
          step.moment.until != Duration::max();
 }
 

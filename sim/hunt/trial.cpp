@@ -32,7 +32,7 @@ void count_faults(Outcome& outcome, const Simulation& simulation) {
     const Verb& verb = simulation.step_of(receipt.fault).verb;
     if (receipt.begun == 0 || !is_fault(word_of(verb))) continue;
     ++outcome.faults;
-    if (std::holds_alternative<verbs::Pause>(verb) ? receipt.parked != 0 : receipt.touched())
+    if (effect_of(verb) == VerbEffect::pauses_nodes ? receipt.parked != 0 : receipt.touched())
       ++outcome.effective_faults;
   }
 }

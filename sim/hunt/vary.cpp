@@ -7,6 +7,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/hunt/edit/node_text.hpp"
+#include "sim/scenario/verbs.hpp"
 
 namespace netsplit::hunt {
 namespace {
@@ -27,9 +28,9 @@ constexpr std::uint64_t kHalvings = 6;
 /// One split in so many goes one way, and one in so many leaves a node between.
 constexpr std::uint64_t kOneWay = 4, kBridge = 6;
 
-bool is_of(Kind kind, std::string_view verb) {
-  if (kind == Kind::split) return verb == "split" || verb == "cut";
-  return verb == word_of(kind);
+bool is_of(Kind kind, const Verb& verb) {
+  // The word of each kind but the storms is that of a verb.
+  return find_verb(word_of(kind)) != nullptr && effect_of(verb) == effect_of(blank_verb(word_of(kind)));
 }
 
 /// Names the verb that undoes such a fault in a step of its own; a drawn fault has its length instead.
@@ -117,7 +118,7 @@ Candidate Variation::draw(std::uint64_t number) const {
     bool undoes = false;
     for (const Kind kind : kinds_) {
       undoes = undoes || verb == undone_by(kind);
-      if (!is_of(kind, verb)) continue;
+      if (!is_of(kind, read.verb)) continue;
       there[static_cast<std::size_t>(kind)] = true;
       Stream stream(combine(combine(key, hash_name("step")), hash_name(read.name)));
       vary_step(step, read, kind, stream);

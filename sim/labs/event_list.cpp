@@ -95,6 +95,31 @@ bool concerns_state_machine(const Record& record, const Simulation& run) {
                              &Route::layer);
 }
 
+/// Whether the list shows such a step by its commands or crashes, and needs no line for its begin and end.
+bool has_own_records(const Verb& verb) {
+  switch (effect_of(verb)) {
+    case VerbEffect::gives_commands:
+    case VerbEffect::stops_nodes: return true;
+    case VerbEffect::cuts_links:
+    case VerbEffect::holds_messages:
+    case VerbEffect::impairs_links:
+    case VerbEffect::resets_connections:
+    case VerbEffect::taps_links:
+    case VerbEffect::restores_links:
+    case VerbEffect::churns_nodes:
+    case VerbEffect::reboots_nodes:
+    case VerbEffect::removes_nodes:
+    case VerbEffect::pauses_nodes:
+    case VerbEffect::slows_nodes:
+    case VerbEffect::skews_clocks:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::adds_nodes:
+    case VerbEffect::resumes_nodes:
+    case VerbEffect::sets_parameters: break;
+  }
+  return false;
+}
+
 }  // namespace
 
 EventList::EventList(Simulation& run, Language language)
@@ -271,10 +296,7 @@ void EventList::on(const Record& record) {
                         true);
     case RecordKind::fault_begins:
     case RecordKind::fault_ends:
-      // These two have records of their own.
-      if (const Verb& verb = blueprint.step(record.fault).verb;
-          std::holds_alternative<verbs::Do>(verb) || std::holds_alternative<verbs::Crash>(verb))
-        return;
+      if (has_own_records(blueprint.step(record.fault).verb)) return;
       return begin(record,
                    record.kind == RecordKind::fault_ends
                        ? fault_ends(record.fault, blueprint)

@@ -71,7 +71,7 @@ std::vector<RunReport::Fault> fault_rows(const Simulation& simulation, const Sto
     row.receipt = receipt;
     row.ruled_out = is_ruled_out(receipt.fault, blueprint);
     row.is_command = receipt.fault.index() < blueprint.scenario.timeline.size() &&
-                     std::holds_alternative<verbs::Do>(blueprint.step(receipt.fault).verb);
+                     effect_of(blueprint.step(receipt.fault).verb) == VerbEffect::gives_commands;
     if (receipt.touched()) row.changed = set_union(receipt.nodes, story.reached_by(receipt.fault));
     if (!row.changed.empty())
       row.changed_text = {short_nodes(row.changed, blueprint), short_nodes(row.changed, blueprint)};

@@ -191,7 +191,8 @@ class Grouping {
   void add_fault(const FaultMoment& moment) {
     const Step* step =
         moment.fault.index() < blueprint_.scenario.timeline.size() ? &blueprint_.step(moment.fault) : nullptr;
-    const bool is_traffic = !each_mark_ && step != nullptr && std::holds_alternative<verbs::Do>(step->verb) &&
+    const bool is_traffic = !each_mark_ && step != nullptr &&
+                            effect_of(step->verb) == VerbEffect::gives_commands &&
                             step->times > kMostToldRepetitions;
     if (is_traffic && (!moment.begins || moment.occurrence != 0)) return;
     close_all();
@@ -228,7 +229,7 @@ class Grouping {
          ++next_trouble_) {
       const Trouble& crash = troubles[next_trouble_];
       if (crash.by.index() >= blueprint_.steps.size() ||
-          !std::holds_alternative<verbs::Churn>(blueprint_.step(crash.by).verb))
+          effect_of(blueprint_.step(crash.by).verb) != VerbEffect::churns_nodes)
         continue;
       Happening h;
       h.time = crash.begin;

@@ -189,7 +189,7 @@ class LanePainter {
   bool is_drawn(const Receipt& receipt) const {
     return receipt.begun != 0 &&
            !(canvas_.is_picture() && receipt.fault.index() < blueprint_.scenario.timeline.size() &&
-             std::holds_alternative<verbs::Do>(blueprint_.step(receipt.fault).verb));
+             effect_of(blueprint_.step(receipt.fault).verb) == VerbEffect::gives_commands);
   }
 
   void faults() {

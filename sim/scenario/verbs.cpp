@@ -76,8 +76,8 @@ std::vector<KeyInfo> degrade_details() {
   return details;
 }
 
-const std::vector<VerbInfo>& table() {
-  static const std::vector<VerbInfo> kVerbs = {
+std::span<const VerbInfo> table() {
+  static const VerbInfo kVerbs[] = {
       {verbs::Split::traits.word,
        {"split", "partición"},
        {"the split", "la partición"},
@@ -363,7 +363,13 @@ const std::vector<VerbInfo>& table() {
        R"({"at": "30s", "intrude": "replay", "by": "c", "on": "a -> b", "lag": "5s", "for": "60s"})",
        read_intrude},
   };
+  static_assert(std::size(kVerbs) == std::variant_size_v<Verb>, "each verb needs a row in this table");
   return kVerbs;
+}
+
+template <std::size_t... Index>
+std::vector<Verb> one_of_each(std::index_sequence<Index...>) {
+  return {Verb(std::in_place_index<Index>)...};
 }
 
 }  // namespace verb_reading
@@ -375,6 +381,34 @@ const VerbInfo* find_verb(std::string_view word) {
     if (verb.word == word) return &verb;
   }
   return nullptr;
+}
+
+std::span<const Verb> blank_verbs() {
+  static const std::vector<Verb> kBlanks =
+      verb_reading::one_of_each(std::make_index_sequence<std::variant_size_v<Verb>>());
+  return kBlanks;
+}
+
+const Verb& blank_verb(std::string_view word) {
+  const auto all = blank_verbs();
+  const auto found =
+      std::find_if(all.begin(), all.end(), [&](const Verb& verb) { return word_of(verb) == word; });
+  INVARIANT(found != all.end(), "the word is that of a verb");
+  return *found;
+}
+
+bool has_own_key(const Verb& verb, std::string_view key) {
+  return std::ranges::any_of(find_verb(word_of(verb))->details,
+                             [&](const KeyInfo& own) { return own.word == key; });
+}
+
+const Pairs* pairs_of(const Verb& verb) {
+  return std::visit(
+      [](const auto& of) -> const Pairs* {
+        if constexpr (requires { of.pairs; }) return &of.pairs;
+        else return nullptr;
+      },
+      verb);
 }
 
 std::vector<KeyInfo> keys_of_step(const VerbInfo& verb) {

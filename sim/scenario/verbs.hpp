@@ -1,6 +1,6 @@
 #pragma once
 // The verbs of the timeline, one row each: word, help, details, and how a step of it is read. A new
-// verb is a row here and an alternative of `Verb`, with its VerbTraits.
+// verb is a row here and an alternative of `Verb`, with its VerbTraits and its VerbEffect.
 
 #include <map>
 #include <optional>
@@ -53,6 +53,17 @@ std::optional<Verb> read_intrude(const StepReading& at);
 std::span<const VerbInfo> verb_infos();
 /// Null if there is none of that word.
 const VerbInfo* find_verb(std::string_view word);
+
+/// One value of each alternative of `Verb`, without nodes or links. They give the traits and the effect of a
+/// verb that no step has yet.
+std::span<const Verb> blank_verbs();
+/// Requires the word of a verb.
+const Verb& blank_verb(std::string_view word);
+
+/// Whether the verb gives this key a meaning of its own, as `degrade` does with "delay".
+bool has_own_key(const Verb& verb, std::string_view key);
+/// Null if the verb names no links.
+const Pairs* pairs_of(const Verb& verb);
 
 /// The commands of the scenario's layers ("gossip.tell"), each with the keys of a step that gives it.
 std::map<std::string, std::string> command_examples(const Scenario& scenario);

@@ -248,7 +248,7 @@ RowId Recorder::add_record(const Record& r, std::uint32_t mark) {
 
 RowId Recorder::add_sent(const Record& r, Row row) {
   const bool is_injected =
-      r.fault != kNoFault && std::holds_alternative<verbs::Intrude>(simulation_.step_of(r.fault).verb);
+      r.fault != kNoFault && effect_of(simulation_.step_of(r.fault).verb) == VerbEffect::taps_links;
   row.number = static_cast<std::uint32_t>(r.b);
   row.fault = kNoFault;
   remember(r.event, add(row, current_));

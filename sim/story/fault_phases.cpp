@@ -12,7 +12,8 @@ namespace netsplit::numbers {
 void FaultPhases::on(const Step& step, bool begins, SimTime now) {
   constexpr std::size_t kMostSpans = 20'000;
   const VerbTraits& traits = traits_of(step.verb);
-  if (is_closed_ || traits.role == VerbRole::repair || std::holds_alternative<verbs::Do>(step.verb)) return;
+  if (is_closed_ || traits.role == VerbRole::repair || effect_of(step.verb) == VerbEffect::gives_commands)
+    return;
   if (spans_.size() >= kMostSpans) return close(now);
   if (traits.undo == Undo::nothing || (traits.role != VerbRole::fault && !step.lasts)) {
     if (begins && active_.empty()) begin({Phase::Kind::after, {step.id}}, now);

@@ -22,13 +22,25 @@ void add_takers(std::vector<FaultId>& faults, const Absence& absence) {
 
 /// Whether such a step can keep a node in that trouble.
 bool keeps_in(Trouble::Kind kind, const Verb& verb) {
-  switch (kind) {
-    case Trouble::Kind::crashed:
-    case Trouble::Kind::exited:
-      return std::holds_alternative<verbs::Crash>(verb) || std::holds_alternative<verbs::Churn>(verb);
-    case Trouble::Kind::paused: return std::holds_alternative<verbs::Pause>(verb);
-    case Trouble::Kind::absent:
-      return std::holds_alternative<verbs::Leave>(verb) || keeps_in(Trouble::Kind::crashed, verb);
+  switch (effect_of(verb)) {
+    case VerbEffect::stops_nodes:
+    case VerbEffect::churns_nodes: return kind != Trouble::Kind::paused;
+    case VerbEffect::pauses_nodes: return kind == Trouble::Kind::paused;
+    case VerbEffect::removes_nodes: return kind == Trouble::Kind::absent;
+    case VerbEffect::cuts_links:
+    case VerbEffect::holds_messages:
+    case VerbEffect::impairs_links:
+    case VerbEffect::resets_connections:
+    case VerbEffect::taps_links:
+    case VerbEffect::restores_links:
+    case VerbEffect::reboots_nodes:
+    case VerbEffect::slows_nodes:
+    case VerbEffect::skews_clocks:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::adds_nodes:
+    case VerbEffect::resumes_nodes:
+    case VerbEffect::sets_parameters:
+    case VerbEffect::gives_commands: break;
   }
   return false;
 }
@@ -270,7 +282,7 @@ std::vector<FaultId> Story::others_behind(const Trouble& trouble, SimTime until)
   until = std::min(until, trouble.end);
   if (trouble.by == kNoFault) return {};
   // A churn is active all the time, but nothing records how long it held the node.
-  const bool is_churn = std::holds_alternative<verbs::Churn>(simulation_.step_of(trouble.by).verb);
+  const bool is_churn = effect_of(simulation_.step_of(trouble.by).verb) == VerbEffect::churns_nodes;
   std::vector<Obstacle> holding{{trouble.by, trouble.begin, is_churn ? trouble.begin : until}};
   std::map<FaultId, std::size_t> active{{trouble.by, 0}};
   auto moment = std::lower_bound(moments_.begin(), moments_.end(), trouble.begin,

@@ -32,6 +32,16 @@ OTHER_MEANINGS = {
     ("sim/batch/prepare.cpp", "probe.outage"),  # a measure that the results files of 0.2.0 lack
     ("gui/cluster/incident_lanes.cpp", "singleton"),  # the look of a band in a report
 }
+# These places tell two verbs of one effect apart.
+SINGLE_VERBS = {
+    ("sim/explain/rerun_text.cpp", "Resize"),  # a larger node can help requests
+    ("sim/words/fault_text.cpp", "Split"),  # Spanish names a split and a cut by hand differently
+    ("sim/words/fault_text.cpp", "Cut"),
+    ("gui/model/builder/repair.cpp", "Split"),  # only a split needs two sides
+    ("gui/model/recording/sides_text.cpp", "Split"),
+    ("gui/model/badges/state_badge_facts.cpp", "Move"),  # only a move changes an address
+    ("gui/model/catalogue/thumbnail.cpp", "Move"),
+}
 
 TOKEN = re.compile(r"""//.*|#include.*|R"(\w*)\((?s:.*?)\)\1"|'(?:[^'\\]|\\.)'|"((?:[^"\\\n]|\\.)*)\"""")
 ENGLISH = r"(?:(?:\.|->)en\b|\.in\(Language::english\))"
@@ -71,6 +81,11 @@ class Sources(unittest.TestCase):
         core = [path for path in SOURCES if path.startswith(CORE) and path not in CATALOGUES]
         found = {(path, name) for path in core for name in names_in(SOURCES[path], names)}
         self.assertEqual(found, OTHER_MEANINGS, "declare the fact in the protocol, for example as a MetricRole")
+
+    def test_readers_ask_for_the_effect_of_a_verb(self):
+        readers = [path for path in SOURCES if not path.startswith(("sim/scenario/", "sim/run/"))]
+        found = {(path, verb) for path in readers for verb in re.findall(r"holds_alternative<verbs::(\w+)", SOURCES[path])}
+        self.assertEqual(found, SINGLE_VERBS, "use effect_of(), so that a new verb gets the right answer")
 
     def test_no_new_statement_compares_english_text(self):
         rows = (ROOT / "tests/tidy/english_comparisons.tsv").read_text(encoding="utf-8").splitlines()

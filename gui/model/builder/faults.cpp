@@ -80,7 +80,7 @@ Json fault_step(std::string_view verb, const NodeSet& nodes, Period period, cons
   std::string target = verb == "split" ? sides_text(nodes, blueprint) : target_text(nodes, blueprint);
   if ((verb == "cut" || verb == "reset") && nodes.size() == 2)
     target = blueprint.node_name(nodes[0]) + " - " + blueprint.node_name(nodes[1]);
-  if (verb == "heal" || verb == "release") target = "all";
+  if (info.argument == KeyKind::fault) target = "all";
   step.add(std::string(step.find("on") != nullptr ? "on" : verb), target);
   // The example's loss is too small to see.
   if (verb == "degrade") step.add("loss", "30%");
@@ -93,7 +93,7 @@ UserText fault_label(FaultId fault, const Blueprint& blueprint) {
   const Step& step = blueprint.step(fault);
   const auto& sides = blueprint.steps[fault.index()].sides;
   // Its scope already says "10 times slower".
-  if (word_of(step.verb) == "slow") return fault_scope(fault, blueprint);
+  if (effect_of(step.verb) == VerbEffect::slows_nodes) return fault_scope(fault, blueprint);
   if (word_of(step.verb) != "split" || sides.size() != 2 || selects_by_state(step.verb) ||
       rejects_packets(step.verb))
     return joined(say(find_verb(word_of(step.verb))->noun), " · ", fault_scope(fault, blueprint));

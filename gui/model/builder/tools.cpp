@@ -7,6 +7,26 @@
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui::builder {
+namespace {
+
+/// A step of these verbs needs more than nodes, or only ends another step.
+constexpr std::string_view kVerbsWithoutTool[] = {"resume", "release", "resize", "set", "do", "intrude"};
+
+constexpr int places_of(std::string_view word) {
+  int places = 0;
+  for (const BuildTool& tool : kBuildTools) places += tool.verb == word ? 1 : 0;
+  for (const std::string_view verb : kBuildMoreVerbs) places += verb == word ? 1 : 0;
+  for (const std::string_view verb : kVerbsWithoutTool) places += verb == word ? 1 : 0;
+  return places;
+}
+
+template <class>
+constexpr bool kHasOnePlace = false;
+template <class... Verbs>
+constexpr bool kHasOnePlace<std::variant<Verbs...>> = ((places_of(Verbs::traits.word) == 1) && ...);
+static_assert(kHasOnePlace<Verb>, "list each verb in kBuildTools, kBuildMoreVerbs or kVerbsWithoutTool");
+
+}  // namespace
 
 UserText more_tool_title(std::string_view verb) {
   constexpr Text kBuildOneLink{"One link", "Un enlace"};

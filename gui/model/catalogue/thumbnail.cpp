@@ -27,28 +27,34 @@ bool parts_sides(const Step& step) {
 
 /// What a step does to the nodes that it names.
 Mark mark_of(const Verb& verb) {
-  return std::visit(
-      [](const auto& of) {
-        using T = std::decay_t<decltype(of)>;
-        if constexpr (std::is_same_v<T, verbs::Crash> || std::is_same_v<T, verbs::Resize>) return Mark::down;
-        else if constexpr (std::is_same_v<T, verbs::Pause>) return Mark::paused;
-        else if constexpr (std::is_same_v<T, verbs::Slow>) return Mark::slow;
-        else if constexpr (std::is_same_v<T, verbs::Skew>) return Mark::clock;
-        else if constexpr (std::is_same_v<T, verbs::Move>) return Mark::moves;
-        else if constexpr (std::is_same_v<T, verbs::Set> || std::is_same_v<T, verbs::Do>) return Mark::told;
-        else if constexpr (std::is_same_v<T, verbs::Join> || std::is_same_v<T, verbs::Leave> ||
-                           std::is_same_v<T, verbs::Churn>)
-          return Mark::absent;
-        else return Mark::none;
-      },
-      verb);
+  switch (effect_of(verb)) {
+    case VerbEffect::stops_nodes: return Mark::down;
+    case VerbEffect::reboots_nodes:
+      return std::holds_alternative<verbs::Move>(verb) ? Mark::moves : Mark::down;
+    case VerbEffect::pauses_nodes: return Mark::paused;
+    case VerbEffect::slows_nodes: return Mark::slow;
+    case VerbEffect::skews_clocks: return Mark::clock;
+    case VerbEffect::sets_parameters:
+    case VerbEffect::gives_commands: return Mark::told;
+    case VerbEffect::adds_nodes:
+    case VerbEffect::removes_nodes:
+    case VerbEffect::churns_nodes: return Mark::absent;
+    case VerbEffect::cuts_links:
+    case VerbEffect::holds_messages:
+    case VerbEffect::impairs_links:
+    case VerbEffect::resets_connections:
+    case VerbEffect::taps_links:
+    case VerbEffect::restores_links:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::resumes_nodes: break;
+  }
+  return Mark::none;
 }
 
 /// What a step does to the ways that it names.
 Way::Kind way_of(const Verb& verb) {
-  if (std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb))
-    return Way::Kind::cut;
-  return std::holds_alternative<verbs::Intrude>(verb) ? Way::Kind::overheard : Way::Kind::troubled;
+  if (effect_of(verb) == VerbEffect::cuts_links) return Way::Kind::cut;
+  return effect_of(verb) == VerbEffect::taps_links ? Way::Kind::overheard : Way::Kind::troubled;
 }
 
 /// The step that the picture shows: the first split, else the first fault, else the first that tells nodes

@@ -50,8 +50,8 @@ std::uint32_t entry_of(const Happening& happening, const Recording& recording, c
 bool is_titled_deed(FaultId fault, const Blueprint& blueprint) {
   if (fault.index() >= blueprint.scenario.timeline.size()) return false;
   const Step& step = blueprint.step(fault);
-  return !step.title.empty() &&
-         (std::holds_alternative<verbs::Do>(step.verb) || std::holds_alternative<verbs::Set>(step.verb));
+  return !step.title.empty() && (effect_of(step.verb) == VerbEffect::gives_commands ||
+                                 effect_of(step.verb) == VerbEffect::sets_parameters);
 }
 
 /// The nodes and the rate that a `set` step gives them: "users: 16/s". Empty for other steps.

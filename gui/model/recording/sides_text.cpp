@@ -6,6 +6,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/run/setup/field_text.hpp"
+#include "sim/scenario/verbs.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -14,15 +15,6 @@ constexpr Text kSeparates{"separates {0} from {1}", "separa {0} de {1}"},
     kOneWaySides{"from {0} to {1}", "de {0} hacia {1}"},
     kLinksOfSides{"the links of {0} with {1}", "los enlaces de {0} con {1}"},
     kAmongSide{"between {}", "entre {}"}, kSeveralSides{"{0} sides: {1}", "{0} lados: {1}"};
-
-const Pairs* pairs_in(const Verb& any) {
-  return std::visit(
-      [](const auto& verb) -> const Pairs* {
-        if constexpr (requires { verb.pairs; }) return &verb.pairs;
-        else return nullptr;
-      },
-      any);
-}
 
 /// Requires a verb with pairs, and a side.
 std::string sides_in_words(const std::vector<NodeSet>& sides, const Verb& verb, const Blueprint& blueprint,
@@ -35,7 +27,7 @@ std::string sides_in_words(const std::vector<NodeSet>& sides, const Verb& verb, 
   if (sides.size() > 2)
     return format(language, kSeveralSides, sides.size(), fmt::format("{}", fmt::join(names, "; ")));
   if (sides.front() == sides.back()) return format(language, kAmongSide, names[0]);
-  const Text& sentence = pairs_in(verb)->kind == Pairs::Kind::one_way ? kOneWaySides
+  const Text& sentence = pairs_of(verb)->kind == Pairs::Kind::one_way ? kOneWaySides
                          : std::holds_alternative<verbs::Split>(verb) ? kSeparates
                                                                       : kLinksOfSides;
   return format(language, sentence, names[0], names[1]);
@@ -47,7 +39,7 @@ UserText with_sides_in_words(UserText text, FaultId fault, const Blueprint& blue
                              std::uint32_t occurrence) {
   if (fault.index() >= blueprint.scenario.timeline.size()) return text;
   const Verb& verb = blueprint.step(fault).verb;
-  const auto sides = pairs_in(verb) == nullptr ? std::nullopt : named_sides(fault, occurrence, blueprint);
+  const auto sides = pairs_of(verb) == nullptr ? std::nullopt : named_sides(fault, occurrence, blueprint);
   if (!sides || sides->empty()) return text;
   for (const Language language : {Language::english, Language::spanish}) {
     std::string& said = language == Language::english ? text.en : text.es;

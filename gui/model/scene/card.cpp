@@ -321,7 +321,7 @@ std::optional<Condition> condition_of(NodeId node, const Moment& moment, const C
         band.fault.index() >= cast.blueprint->steps.size())
       continue;
     const Verb& verb = cast.blueprint->step(band.fault).verb;
-    if (std::holds_alternative<verbs::Slow>(verb) &&
+    if (effect_of(verb) == VerbEffect::slows_nodes &&
         contains(resolved_at(band.fault, band.occurrence, *cast.blueprint).nodes, node))
       found = {say(kCardSlow), Icon::slow, Paint::wait, Paint::surface};
     if (const auto* const intrude = std::get_if<verbs::Intrude>(&verb);

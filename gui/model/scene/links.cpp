@@ -105,7 +105,7 @@ class LinkDrawer {
   void draw_intrusions() {
     const Blueprint& blueprint = *cast_.blueprint;
     for (std::size_t f = 0; f < std::min(blueprint.steps.size(), moment_.acting.size()); ++f) {
-      if (!moment_.acting[f] || !std::holds_alternative<verbs::Intrude>(blueprint.scenario.timeline[f].verb))
+      if (!moment_.acting[f] || effect_of(blueprint.scenario.timeline[f].verb) != VerbEffect::taps_links)
         continue;
       for (const CardPair& link : linked_) {
         const NodeId a = cast_.cards[link.first].node(), b = cast_.cards[link.second].node();

@@ -28,10 +28,30 @@ constexpr Paint kSideGrounds[] = {Paint::side1_soft, Paint::side2_soft, Paint::s
 std::optional<Icon> link_fault_icon(const Band& band, const Blueprint& blueprint) {
   if (band.kind != Band::Kind::fault || band.fault.index() >= blueprint.steps.size()) return {};
   const Verb& verb = blueprint.step(band.fault).verb;
-  if (std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb))
-    return Icon::cut;
-  if (std::holds_alternative<verbs::Intrude>(verb)) return Icon::search;
-  return traits_of(verb).undo == Undo::links ? std::optional(Icon::loss) : std::nullopt;
+  switch (effect_of(verb)) {
+    case VerbEffect::cuts_links: return Icon::cut;
+    case VerbEffect::taps_links: return Icon::search;
+    case VerbEffect::holds_messages:
+    case VerbEffect::impairs_links:
+      // Weather troubles only some of its links at a time.
+      if (traits_of(verb).undo == Undo::weather) break;
+      return Icon::loss;
+    case VerbEffect::resets_connections:
+    case VerbEffect::restores_links:
+    case VerbEffect::stops_nodes:
+    case VerbEffect::churns_nodes:
+    case VerbEffect::reboots_nodes:
+    case VerbEffect::removes_nodes:
+    case VerbEffect::pauses_nodes:
+    case VerbEffect::slows_nodes:
+    case VerbEffect::skews_clocks:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::adds_nodes:
+    case VerbEffect::resumes_nodes:
+    case VerbEffect::sets_parameters:
+    case VerbEffect::gives_commands: break;
+  }
+  return {};
 }
 
 Shapes in_painting_order(Shapes shapes) {

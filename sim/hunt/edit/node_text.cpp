@@ -7,6 +7,7 @@
 #include "sim/base/node_names.hpp"
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/scenario/node_states.hpp"
+#include "sim/scenario/verbs.hpp"
 
 namespace netsplit::hunt {
 namespace {
@@ -119,12 +120,12 @@ Json without_draws(const Json& tree, const Blueprint& blueprint) {
     const Step& read = blueprint.step(id);
     if (step.find("at") != nullptr) step.add("at", text_of_time(resolved.at - kStart));
     if (read.moment.kind != Moment::Kind::at && resolved.delay > Duration{0} &&
-        !std::holds_alternative<verbs::Degrade>(read.verb))
+        !has_own_key(read.verb, "delay"))
       step.add("delay", text_of_time(resolved.delay));
     // Of those that draw anew, only the draw itself says all the nodes.
     if (const auto text = text_of_target(read, blueprint.seed, blueprint.scenario); text && !draws_anew(read))
       step.add(std::string(key_of_target(read)), *text);
-    if (!std::holds_alternative<verbs::Intrude>(read.verb)) drop(step, "chance");
+    if (!has_own_key(read.verb, "chance")) drop(step, "chance");
     drop(step, "unless");
     steps.push(std::move(step));
   }

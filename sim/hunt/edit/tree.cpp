@@ -24,9 +24,7 @@ std::string_view verb_of(const Json& step) {
 }
 
 bool is_fault(std::string_view verb) {
-  constexpr std::string_view kHarmless[] = {"heal", "restart", "resume", "release",
-                                            "join", "leave",   "set",    "do"};
-  return !verb.empty() && std::find(std::begin(kHarmless), std::end(kHarmless), verb) == std::end(kHarmless);
+  return find_verb(verb) != nullptr && traits_of(blank_verb(verb)).role == VerbRole::fault;
 }
 
 const Json* timeline_of(const Json& tree) {

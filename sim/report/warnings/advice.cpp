@@ -73,7 +73,7 @@ class CalmWorld final : public World {
  public:
   CalmWorld(const Blueprint& blueprint, const Reactions& reactions, FaultId fault)
       : blueprint_(blueprint), reactions_(reactions) {
-    if (std::holds_alternative<verbs::Crash>(blueprint.step(fault).verb))
+    if (effect_of(blueprint.step(fault).verb) == VerbEffect::stops_nodes)
       crashed_ = blueprint.steps[fault.index()].nodes;
   }
 
@@ -187,10 +187,29 @@ class Waiting {
 
 /// Whether nobody tells the others: of a process that has died, its system may.
 bool is_silent_failure(const Verb& verb) {
-  if (const auto* crash = std::get_if<verbs::Crash>(&verb)) return !crash->closes_connections;
-  if (rejects_packets(verb)) return false;
-  return std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb) ||
-         std::holds_alternative<verbs::Pause>(verb);
+  if (const auto* crash = std::get_if<verbs::Crash>(&verb); crash != nullptr && crash->closes_connections)
+    return false;
+  switch (effect_of(verb)) {
+    case VerbEffect::cuts_links: return !rejects_packets(verb);
+    case VerbEffect::stops_nodes:
+    case VerbEffect::pauses_nodes: return true;
+    case VerbEffect::holds_messages:
+    case VerbEffect::impairs_links:
+    case VerbEffect::resets_connections:
+    case VerbEffect::taps_links:
+    case VerbEffect::restores_links:
+    case VerbEffect::churns_nodes:
+    case VerbEffect::reboots_nodes:
+    case VerbEffect::removes_nodes:
+    case VerbEffect::slows_nodes:
+    case VerbEffect::skews_clocks:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::adds_nodes:
+    case VerbEffect::resumes_nodes:
+    case VerbEffect::sets_parameters:
+    case VerbEffect::gives_commands: break;
+  }
+  return false;
 }
 
 /// Whether nothing but that step of the timeline happens until it is so long over.

@@ -8,6 +8,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/run/setup/field_text.hpp"
+#include "sim/scenario/verbs.hpp"
 #include "sim/words/drop_text.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
@@ -86,8 +87,7 @@ bool may_be_intended(Drop drop, const Simulation& simulation) {
   if (drop == Drop::no_route) return simulation.counters().topology_changes != 0;
   const auto causes_it = [drop](const Step& step) {
     const auto* set = std::get_if<verbs::Set>(&step.verb);
-    return (set != nullptr && set->format) ||
-           (drop == Drop::too_big && std::holds_alternative<verbs::Degrade>(step.verb));
+    return (set != nullptr && set->format) || (drop == Drop::too_big && has_own_key(step.verb, "mtu"));
   };
   return std::ranges::any_of(scenario.timeline, causes_it) ||
          std::ranges::any_of(scenario.expectations,
@@ -111,11 +111,27 @@ UserText undeliverable(const Simulation& simulation, Drop drop, const Text& reme
 }
 
 bool stops_nodes_or_links(const Verb& verb) {
-  const VerbTraits& traits = traits_of(verb);
-  return std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb) ||
-         std::holds_alternative<verbs::Hold>(verb) || traits.undo == Undo::restart ||
-         traits.undo == Undo::resume || traits.undo == Undo::join || traits.undo == Undo::by_itself ||
-         traits.undo == Undo::churn;
+  switch (effect_of(verb)) {
+    case VerbEffect::cuts_links:
+    case VerbEffect::holds_messages:
+    case VerbEffect::stops_nodes:
+    case VerbEffect::churns_nodes:
+    case VerbEffect::reboots_nodes:
+    case VerbEffect::removes_nodes:
+    case VerbEffect::pauses_nodes: return true;
+    case VerbEffect::impairs_links:
+    case VerbEffect::resets_connections:
+    case VerbEffect::taps_links:
+    case VerbEffect::restores_links:
+    case VerbEffect::slows_nodes:
+    case VerbEffect::skews_clocks:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::adds_nodes:
+    case VerbEffect::resumes_nodes:
+    case VerbEffect::sets_parameters:
+    case VerbEffect::gives_commands: break;
+  }
+  return false;
 }
 
 /// Repeats the start of a run without the steps that stop nodes or links, until the cluster has formed.

@@ -235,7 +235,7 @@ std::optional<Mismatch> StackCheck::circle(const Group& group, const NamedNodes&
 std::optional<Mismatch> StackCheck::bypass(const Group& group, const NamedNodes& named) const {
   if (named.field->node_use != NodeUse::next_hop) return {};
   // A step may send the clients here later.
-  const auto sets = [](const Step& step) { return std::holds_alternative<verbs::Set>(step.verb); };
+  const auto sets = [](const Step& step) { return effect_of(step.verb) == VerbEffect::sets_parameters; };
   if (std::ranges::any_of(scenario_.timeline, sets)) return {};
   std::optional<Mismatch> found;
   for (const Group& client : scenario_.groups)

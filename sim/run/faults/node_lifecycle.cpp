@@ -15,8 +15,8 @@ constexpr std::uint8_t kGraceEnds = 1, kRejoins = 2;
 bool has_downtime(const RunState& run, FaultId fault) {
   if (fault == kNoFault) return false;
   const Step& step = run.step_of(fault);
-  return std::holds_alternative<verbs::Churn>(step.verb) ||
-         (std::holds_alternative<verbs::Crash>(step.verb) && step.lasts);
+  return effect_of(step.verb) == VerbEffect::churns_nodes ||
+         (effect_of(step.verb) == VerbEffect::stops_nodes && step.lasts);
 }
 
 }  // namespace

@@ -13,12 +13,28 @@ namespace {
 
 /// Whether the step has no random effect after its end, as lasting loss would.
 bool comes_to_rest(const Step& step, const Rules& rules) {
-  const Verb& verb = step.verb;
-  if (rules.has_brief_commands && std::holds_alternative<verbs::Do>(verb)) return true;
-  return step.lasts || std::holds_alternative<verbs::Crash>(verb) ||
-         std::holds_alternative<verbs::Split>(verb) || std::holds_alternative<verbs::Cut>(verb) ||
-         std::holds_alternative<verbs::Heal>(verb) || std::holds_alternative<verbs::Pause>(verb) ||
-         std::holds_alternative<verbs::Resume>(verb) || std::holds_alternative<verbs::Join>(verb);
+  if (step.lasts) return true;
+  switch (effect_of(step.verb)) {
+    case VerbEffect::cuts_links:
+    case VerbEffect::restores_links:
+    case VerbEffect::stops_nodes:
+    case VerbEffect::pauses_nodes:
+    case VerbEffect::resumes_nodes:
+    case VerbEffect::adds_nodes: return true;
+    case VerbEffect::gives_commands: return rules.has_brief_commands;
+    case VerbEffect::holds_messages:
+    case VerbEffect::impairs_links:
+    case VerbEffect::resets_connections:
+    case VerbEffect::taps_links:
+    case VerbEffect::churns_nodes:
+    case VerbEffect::reboots_nodes:
+    case VerbEffect::removes_nodes:
+    case VerbEffect::slows_nodes:
+    case VerbEffect::skews_clocks:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::sets_parameters: break;
+  }
+  return false;
 }
 
 /// Whether all members have stopped, or no bad state is left that a timer could end.
