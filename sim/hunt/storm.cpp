@@ -7,6 +7,7 @@
 #include "sim/hunt/times.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/node_states.hpp"
+#include "sim/scenario/verbs.hpp"
 #include "sim/words/words.hpp"
 
 #include <fmt/ranges.h>
@@ -47,11 +48,44 @@ constexpr Text kStormStates{"Some faults struck nodes in these states: {}.",
                             "Algunos fallos se dirigieron a nodos en estos estados: {}."};
 constexpr Text kStormMarks{"Some came just after these marks: {}.",
                            "Algunos llegaron justo después de estas marcas: {}."};
-constexpr Text kStormNotWide{"resets and new names (wide-storm), ",
-                             "resets y cambios de nombre (wide-storm), "};
-constexpr Text kStormLeftOut{
-    "Not tried: {}lost disks, wrong clocks, slow nodes, other settings, and commands that the file lacks.",
-    "No se probaron: {}discos perdidos, relojes erróneos, nodos lentos, otros ajustes ni órdenes que el archivo no tenga."};
+constexpr Text kStormLeftOut{"Not tried: {}, lost disks, and commands that the file lacks.",
+                             "No se probaron: {}, discos perdidos ni órdenes que el archivo no tenga."};
+
+/// Names the steps with this effect if a storm draws none of them. Otherwise, it is empty.
+Text untried(VerbEffect effect, bool is_wide) {
+  switch (effect) {
+    case VerbEffect::resets_connections:
+      if (is_wide) break;
+      return {"resets and new names (wide-storm)", "resets y cambios de nombre (wide-storm)"};
+    case VerbEffect::skews_clocks: return {"wrong clocks", "relojes erróneos"};
+    case VerbEffect::slows_nodes: return {"slow nodes", "nodos lentos"};
+    case VerbEffect::sets_parameters: return {"other settings", "otros ajustes"};
+    case VerbEffect::taps_links: return {"intruders", "intrusos"};
+    case VerbEffect::removes_nodes: return {"graceful shutdowns", "apagados ordenados"};
+    case VerbEffect::adds_nodes: return {"new nodes", "nodos nuevos"};
+    case VerbEffect::reboots_nodes: return {"other addresses or sizes", "otras direcciones o tamaños"};
+    case VerbEffect::cuts_links:
+    case VerbEffect::holds_messages:
+    case VerbEffect::impairs_links:
+    case VerbEffect::restores_links:
+    case VerbEffect::stops_nodes:
+    case VerbEffect::churns_nodes:
+    case VerbEffect::pauses_nodes:
+    case VerbEffect::restarts_nodes:
+    case VerbEffect::resumes_nodes:
+    case VerbEffect::gives_commands: break;
+  }
+  return {};
+}
+
+UserText all_untried(bool is_wide) {
+  std::vector<VerbEffect> effects;
+  for (const Verb& verb : blank_verbs()) insert(effects, effect_of(verb));
+  UserText all;
+  for (const VerbEffect effect : effects)
+    if (const Text words = untried(effect, is_wide); !words.empty()) all = joined(all, ", ", say(words));
+  return all;
+}
 
 constexpr StormFault kStormFaults[] = {
     StormFault::crash, StormFault::crash,   StormFault::crash,   StormFault::kill, StormFault::pause,
@@ -390,7 +424,7 @@ std::vector<UserText> Storm::summary(std::uint64_t runs) const {
   if (is_wide_ && has_names(example_->scenario, pool_)) lines.push_back(say(kStormNames));
   if (!states_.empty()) lines.push_back(say(kStormStates, fmt::format("{}", fmt::join(states_, ", "))));
   if (!marks_.empty()) lines.push_back(say(kStormMarks, fmt::format("{}", fmt::join(marks_, ", "))));
-  lines.push_back(say(kStormLeftOut, is_wide_ ? UserText{} : say(kStormNotWide)));
+  lines.push_back(say(kStormLeftOut, all_untried(is_wide_)));
   return lines;
 }
 

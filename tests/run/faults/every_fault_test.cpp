@@ -12,6 +12,7 @@
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/shipped.hpp"
+#include "sim/scenario/verbs.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/sweep.hpp"
@@ -189,6 +190,16 @@ class Trials {
 template <class... Verbs>
 std::vector<VerbTraits> all_traits(const std::variant<Verbs...>&) {
   return {Verbs::traits...};
+}
+
+TEST_CASE("the steps of this test have every verb that is no repair") {
+  // The end of a step's `for` does the repair. `leave` with `for` also joins.
+  for (const Verb& verb : blank_verbs()) {
+    if (traits_of(verb).role == VerbRole::repair || effect_of(verb) == VerbEffect::adds_nodes) continue;
+    INFO("add a step with " << word_of(verb) << " to kSteps");
+    CHECK(std::ranges::any_of(
+        kSteps, [&](std::string_view step) { return step.substr(1).starts_with(word_of(verb)); }));
+  }
 }
 
 TEST_CASE("no shipped protocol crashes under any fault", "[slow][sweep]") {
