@@ -15,31 +15,13 @@
 #include "sim/run/setup/trace_names.hpp"
 #include "sim/scenario/node_states.hpp"
 #include "sim/scenario/verbs.hpp"
-#include "sim/scenario/weather.hpp"
+#include "sim/words/step_details.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {
 
-constexpr Text kScopeLoss{"loss {}", "pérdida {}"};
-constexpr Text kScopeDelay{"delay {}", "retardo {}"};
-constexpr Text kScopeExtraDelay{"delay +{}", "retardo +{}"};
-constexpr Text kScopeDoubled{"duplicated {}", "duplicados {}"};
-constexpr Text kScopeMtu{"MTU {}", "MTU {}"};
-constexpr Text kScopeDrift{"drift {} ppm", "deriva {} ppm"};
-constexpr Text kScopeStep{"step {}", "salto {}"};
-constexpr Text kScopeOverhear{"{} overhears", "{} escucha"};
-constexpr Text kScopeReplay{"{} replays", "{} repite"};
-constexpr Text kScopeAlter{"{} alters", "{} altera"};
-constexpr Text kScopeForge{"{} forges", "{} falsifica"};
-constexpr Text kScopeSpeed{"{0} × {1}", "{0} × {1}"};
 constexpr Text kScopeAll{"all", "todos"};
-constexpr Text kScopeChurn{"typically up {0}, down {1}", "suele estar {0} en marcha y {1} caído"};
-constexpr Text kScopeDiskLost{"disk lost", "disco perdido"};
-constexpr Text kScopeNewName{"new name", "nombre nuevo"};
-constexpr Text kScopeRejected{"rejected", "rechazo"};
-constexpr Text kScopeAway{"away {}", "ausente {}"};
-constexpr Text kScopeSlow{"{} times slower", "{} veces más lento"};
 constexpr Text kScopeDrawnAnew{"redrawn", "otros cada vez"};
 
 /// Steps that the window adds are called "hand-split-2", those that a program adds "by-hand-2".
@@ -163,32 +145,6 @@ struct StepAt {
   }
 };
 
-UserText change_text(const LinkChange& change) {
-  UserText all;
-  const auto add = [&](const UserText& part) { all = joined(all, ", ", part); };
-  if (change.loss) add(say(kScopeLoss, both_percent(change.loss->value)));
-  if (change.delay) add(say(kScopeDelay, both(quantile(*change.delay, 0.5))));
-  if (change.extra_delay) add(say(kScopeExtraDelay, both(quantile(*change.extra_delay, 0.5))));
-  if (change.duplicate) add(say(kScopeDoubled, both_percent(change.duplicate->value)));
-  if (change.mtu) {
-    const std::string size = to_text(Quantity{Unit::bytes, change.mtu->count});
-    add(say(kScopeMtu, both(size)));
-  }
-  return all;
-}
-
-UserText skew_text(const verbs::Skew& skew) {
-  UserText all;
-  if (skew.drift) all = say(kScopeDrift, both_number(static_cast<double>(*skew.drift) / 1e6, 4));
-  if (skew.step) all = joined(all, ", ", say(kScopeStep, both(*skew.step)));
-  return all;
-}
-
-UserText intrusion_text(const verbs::Intrude& verb, const Blueprint& blueprint) {
-  constexpr Text kWords[] = {kScopeOverhear, kScopeReplay, kScopeAlter, kScopeForge};
-  return say(kWords[static_cast<std::size_t>(verb.kind)], blueprint.node_name(verb.by));
-}
-
 UserText with_details(const std::string& what, const UserText& details) {
   return joined(both(what), ": ", details);
 }
@@ -269,60 +225,37 @@ UserText fault_in_sentence(FaultId fault, const Blueprint& blueprint, std::optio
 UserText fault_scope(FaultId fault, const Blueprint& blueprint, std::optional<std::uint32_t> occurrence) {
   if (!is_of_blueprint(fault, blueprint)) return {};
   const StepAt at{blueprint, fault, occurrence};
+  const StepDetails details = details_of(at.step(), blueprint);
+  const UserText keys = joined(details.stated, ", ", details.further);
   const UserText scope = std::visit(
       [&](const auto& verb) -> UserText {
         using V = std::decay_t<decltype(verb)>;
-        if constexpr (std::is_same_v<V, verbs::Degrade>) {
-          return with_details(at.sides(verb.pairs, true), change_text(verb.change));
-        } else if constexpr (std::is_same_v<V, verbs::Intrude>) {
-          return with_details(at.sides(verb.pairs, true), intrusion_text(verb, blueprint));
-        } else if constexpr (std::is_same_v<V, verbs::Weather>) {
-          const std::string preset(weather_presets()[verb.preset].word);
-          return with_details(verb.pairs.text.empty() ? at.sides(verb.pairs, true) : verb.pairs.text,
-                              verb.speed == 1 ? both(preset) : say(kScopeSpeed, preset, verb.speed));
-        } else if constexpr (requires { verb.pairs; }) {
-          return with_details(at.sides(verb.pairs, true),
-                              rejects_packets(verb) ? say(kScopeRejected) : UserText{});
-        } else if constexpr (requires { verb.fault; }) {
+        if constexpr (std::is_same_v<V, verbs::Weather>)
+          return with_details(verb.pairs.text.empty() ? at.sides(verb.pairs, true) : verb.pairs.text, keys);
+        else if constexpr (std::is_same_v<V, verbs::Do>)
+          return with_details(at.nodes(verb.nodes), both(at.command_text(verb)));
+        else if constexpr (requires { verb.pairs; }) return with_details(at.sides(verb.pairs, true), keys);
+        else if constexpr (requires { verb.fault; })
           return verb.fault == kNoFault ? say(kScopeAll) : fault_title(verb.fault, blueprint);
-        } else {
-          const std::string nodes = at.nodes(verb.nodes);
-          if constexpr (std::is_same_v<V, verbs::Churn>)
-            return with_details(nodes, say(kScopeChurn, both(to_three_digits(quantile(verb.up, 0.5))),
-                                           both(to_three_digits(quantile(verb.down, 0.5)))));
-          if constexpr (requires { verb.loses_disk; })
-            if (verb.loses_disk)
-              return with_details(nodes, joined(say(kScopeDiskLost), ", ",
-                                                renames_nodes(verb) ? say(kScopeNewName) : UserText{}));
-          if (renames_nodes(verb)) return with_details(nodes, say(kScopeNewName));
-          if constexpr (std::is_same_v<V, verbs::Do>) return with_details(nodes, both(at.command_text(verb)));
-          if constexpr (std::is_same_v<V, verbs::Move>)
-            if (verb.away > Duration{0}) return with_details(nodes, say(kScopeAway, both(verb.away)));
-          if constexpr (std::is_same_v<V, verbs::Skew>) return with_details(nodes, skew_text(verb));
-          if constexpr (std::is_same_v<V, verbs::Slow>)
-            return with_details(nodes,
-                                say(kScopeSlow, both_number(static_cast<double>(verb.factor) / 1000, 4)));
-          if constexpr (requires { verb.text; }) return with_details(nodes, both(verb.text));
-          return both(nodes);
-        }
+        else return with_details(at.nodes(verb.nodes), keys);
       },
       at.step().verb);
   return at.is_any_draw() ? joined(scope, ", ", say(kScopeDrawnAnew)) : scope;
 }
 
 /// What a step does to the network or its nodes, as a clause where there is one.
-static UserText effect_of(FaultId fault, const Blueprint& blueprint, std::uint32_t occurrence) {
+static UserText effect_text(FaultId fault, const Blueprint& blueprint, std::uint32_t occurrence) {
   const StepAt at{blueprint, fault, occurrence};
   if (at.is_as_written()) {
     const UserText scope = fault_scope(fault, blueprint, occurrence);
     return named_sides(fault, occurrence, blueprint) ? say(kNoNodeFits, scope) : scope;
   }
-  UserText effect = std::visit(
+  const UserText effect = std::visit(
       [&](const auto& verb) -> UserText {
         using V = std::decay_t<decltype(verb)>;
-        if constexpr (std::is_same_v<V, verbs::Split> || std::is_same_v<V, verbs::Cut>) {
-          return at.link_text(verb.pairs, verb.rejects ? kRejectingCut : kSilentCut);
-        } else if constexpr (std::is_same_v<V, verbs::Reset>) {
+        if constexpr (V::effect == VerbEffect::cuts_links) {
+          return at.link_text(verb.pairs, rejects_packets(verb) ? kRejectingCut : kSilentCut);
+        } else if constexpr (V::effect == VerbEffect::resets_connections) {
           return at.link_text(verb.pairs, kSingleReset);
         } else if constexpr (std::is_same_v<V, verbs::Do>) {
           return at.state_text(V::traits.says, at.command_text(verb));
@@ -335,12 +268,12 @@ static UserText effect_of(FaultId fault, const Blueprint& blueprint, std::uint32
           if constexpr (requires { verb.loses_disk; })
             if (verb.loses_disk) return {};
           if (!renames_nodes(verb)) return at.state_text(V::traits.says);
-          return say(std::is_same_v<V, verbs::Restart> ? kStartsRenamed : kReturnsRenamed,
+          return say(V::effect == VerbEffect::restarts_nodes ? kStartsRenamed : kReturnsRenamed,
                      resolved_at(fault, occurrence, blueprint).nodes.size(), at.state_text(V::traits.says));
         }
       },
       at.step().verb);
-  if (!effect.en.empty()) return effect;
+  if (!effect.en.empty()) return with_remark(effect, details_of(at.step(), blueprint).further);
   return scope_beside(fault_title(fault, blueprint), fault_scope(fault, blueprint, occurrence));
 }
 
@@ -387,7 +320,7 @@ UserText fault_begins(FaultId fault, const Blueprint& blueprint, std::uint32_t o
                ? joined(say(kFaultNamed, fault_title(fault, blueprint)), ": ", sentence)
                : sentence;
   }
-  const UserText effect = effect_of(fault, blueprint, occurrence);
+  const UserText effect = effect_text(fault, blueprint, occurrence);
   if (find_verb(word_of(blueprint.step(fault).verb))->undone_by.empty())
     return joined(say(kFaultNamed, fault_title(fault, blueprint)), ": ", effect);
   return joined(say(kBegins, fault_in_sentence(fault, blueprint)), ": ", effect);
