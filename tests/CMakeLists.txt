@@ -116,7 +116,7 @@ declare_test(labs.java.seeds sweeps NEEDS default-jdk-headless ${stages} 20 Java
 declare_test(labs.seeds sweeps ${stages} 20 Solutions)
 declare_test(labs.rules.seeds sweeps ${stages} 20 Mistakes)
 declare_test(labs.marks slow FOLDER labs BUILDS netsplit NEEDS elixir default-jdk-headless bubblewrap COMMAND Python3::Interpreter "${tests}/labs/marks_test.py" ${program})
-declare_test(manual slow FOLDER systems NEEDS mkdocs chromium COMMAND Python3::Interpreter "${tests}/systems/manual_test.py")
+declare_test(manual slow FOLDER docs NEEDS mkdocs chromium COMMAND Python3::Interpreter "${tests}/docs/manual_test.py")
 declare_test(hunt.bugs sweeps FOLDER hunt BUILDS netsplit COMMAND Python3::Interpreter "${tests}/hunt/bugs_test.py" ${program})
 set(storms FOLDER storms BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/storms/recovery_test.py" ${program})
 declare_test(storms.recovery slow ${storms} 8)
@@ -147,7 +147,7 @@ set(real_logs FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${te
 declare_test(incidents.claims slow ${real_logs} Claims Layouts)
 declare_test(incidents.doubts slow ${real_logs} Doubts)
 declare_test(incidents.real sweeps ${real_logs} PekkoScore)
-declare_test(run.modified_build slow FOLDER run NEEDS git COMMAND "${tests}/run/modified_build.sh" "${PROJECT_SOURCE_DIR}/sim/commit.cmake")
+declare_test(run.modified_build slow FOLDER run NEEDS git COMMAND "${tests}/run/modified_build.sh" "${PROJECT_SOURCE_DIR}/sim/cmake/commit.cmake")
 # No run of a shipped scenario ends with a warning. report/warnings/advice_test.cpp checks the warnings before a run.
 declare_test(report.warnings sweeps FOLDER report BUILDS netsplit COMMAND netsplit check "${PROJECT_SOURCE_DIR}/scenarios"
              PROPERTIES FAIL_REGULAR_EXPRESSION "Warning:")
@@ -187,16 +187,16 @@ file(GLOB notebooks CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/notebooks/*.ipynb")
 foreach(notebook IN LISTS notebooks)
   get_filename_component(name "${notebook}" NAME_WE)
   declare_test(notebook.${name} slow FOLDER notebooks BUILDS netsplit NEEDS jupyter
-               COMMAND "${tests}/notebooks.sh" ${program} "${PROJECT_BINARY_DIR}/notebooks" ${name})
+               COMMAND "${tests}/notebooks/notebooks.sh" ${program} "${PROJECT_BINARY_DIR}/notebooks" ${name})
 endforeach()
 
 # The script ./netsplit, and the help that it prints before anything is built.
-declare_test(wrapper quick FOLDER scripts COMMAND "${tests}/wrapper.sh")
-declare_test(stored_help quick FOLDER scripts BUILDS netsplit netsplit_page COMMAND "${tests}/stored_help.sh" ${program} --no-window)
+declare_test(wrapper quick FOLDER scripts COMMAND "${tests}/scripts/wrapper.sh")
+declare_test(stored_help quick FOLDER scripts BUILDS netsplit netsplit_page COMMAND "${tests}/dev/stored_help.sh" ${program} --no-window)
 declare_test(stored_help.window slow FOLDER scripts BUILDS netsplit netsplit_page netsplit_gui NEEDS window
-             COMMAND "${tests}/stored_help.sh" ${program})
+             COMMAND "${tests}/dev/stored_help.sh" ${program})
 declare_test(reference_pages quick FOLDER scripts BUILDS netsplit
-             COMMAND Python3::Interpreter "${tests}/reference_pages.py" ${program})
+             COMMAND Python3::Interpreter "${tests}/dev/reference_pages.py" ${program})
 # The scripts that select and run tests, and those that must fail CI.
 declare_test(scripts.runner quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/runner_test.py")
 declare_test(scripts.systems quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/systems_test.py")
@@ -228,7 +228,7 @@ declare_reader(networkx python3-networkx)
 declare_reader(clojure clojure)
 
 # The printed steps of the advice, followed on the real programs.
-set(follow FOLDER systems BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/systems/follow_advice_test.py" ${program})
+set(follow FOLDER real_programs BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/real_programs/follow_advice_test.py" ${program})
 declare_test(follow.redis tools NEEDS redis-server redis-sentinel ${follow} Redis)
 declare_test(follow.patroni tools NEEDS patroni python3-etcd etcd-server postgresql ${follow} Patroni)
 declare_test(follow.erlang tools NEEDS elixir ${follow} Erlang)

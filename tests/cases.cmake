@@ -32,7 +32,6 @@ set(batch_programs netsplit)
 set(cli_programs netsplit netsplit_only_basic netsplit_page netsplit_failing)
 set(clusters_programs netsplit)
 set(gui_programs netsplit)
-set(systems_programs netsplit)
 set(docs_programs netsplit)
 set(cli_slow BUILDS netsplit_families)
 set(run_libraries rt)  # timer_create(), before glibc 2.34

@@ -16,7 +16,7 @@ function(declare_golden name group preset)
 endfunction()
 
 # CI's build has small units and uses g++. It sees neither a name clash in a user's large units nor the limits of clang++.
-declare_test(large_units slow FOLDER systems NEEDS clang window COMMAND "${tests}/systems/large_units.sh" "${build_root}/large-units"
+declare_test(large_units slow FOLDER toolchains NEEDS clang window COMMAND "${tests}/toolchains/large_units.sh" "${build_root}/large-units"
              PROPERTIES COST 100)
 
 # This build is optimised by g++. The sanitized one is not optimised, and is built by clang++. The group `compilers` has the
@@ -28,15 +28,15 @@ declare_golden(asan.variants sanitizers asan NETSPLIT_GOLDEN_SEEDS=1 NETSPLIT_GO
 
 declare_build(clang compilers clang netsplit)
 declare_golden(clang.golden compilers clang)
-declare_test(libcxx compilers FOLDER systems NEEDS clang-22 libc++-22-dev window
-             COMMAND "${tests}/systems/large_units.sh" "${build_root}/libcxx" clang++-22
+declare_test(libcxx compilers FOLDER toolchains NEEDS clang-22 libc++-22-dev window
+             COMMAND "${tests}/toolchains/large_units.sh" "${build_root}/libcxx" clang++-22
              "-stdlib=libc++ -DBOOST_NO_CXX98_FUNCTION_BASE")  # Without the macro, Boost 1.74 uses std::unary_function.
 # The program with the POSIX fallbacks of sim/base/platform.cpp. The linker takes the first of two definitions.
 add_executable(netsplit_posix EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/sim/base/platform.cpp")
 target_compile_definitions(netsplit_posix PRIVATE NETSPLIT_ONLY_POSIX)
 target_link_options(netsplit_posix PRIVATE LINKER:--allow-multiple-definition)
 target_link_libraries(netsplit_posix PRIVATE netsplit_main)
-declare_test(posix compilers FOLDER systems BUILDS netsplit_posix COMMAND "${tests}/systems/posix.sh" $<TARGET_FILE:netsplit_posix>)
+declare_test(posix compilers FOLDER toolchains BUILDS netsplit_posix COMMAND "${tests}/toolchains/posix.sh" $<TARGET_FILE:netsplit_posix>)
 declare_build(gcc-debug compilers "" netsplit)
 # Fresh memory is not zero, freed memory is not what it was: a run that reads either shows it. Not optimised it is slow:
 # two seeds of each scenario.
@@ -60,11 +60,11 @@ foreach(source IN LISTS fuzz_sources)
 endforeach()
 
 # The systems that people have: the compiler and the libraries of Debian 13, in a root of its own.
-declare_test(debian13.check debian13 FOLDER systems NEEDS mmdebstrap debian-archive-keyring
-             COMMAND "${tests}/systems/debian13.sh" "${build_root}/debian13")
+declare_test(debian13.check debian13 FOLDER toolchains NEEDS mmdebstrap debian-archive-keyring
+             COMMAND "${tests}/toolchains/debian13.sh" "${build_root}/debian13")
 # The Dockerfile starts from a minimal system, so that a missing package fails the test.
-declare_test(debian13.dockerfile debian13 FOLDER systems NEEDS mmdebstrap debian-archive-keyring
-             COMMAND "${tests}/systems/dockerfile.sh" "${build_root}/dockerfile")
+declare_test(debian13.dockerfile debian13 FOLDER toolchains NEEDS mmdebstrap debian-archive-keyring
+             COMMAND "${tests}/toolchains/dockerfile.sh" "${build_root}/dockerfile")
 
 # The simulator of live pages: the same runs, and a page in Chromium that is changed by hand.
 declare_build(web web "emscripten;node-js-yaml" netsplit_engine)
@@ -93,5 +93,5 @@ set_tests_properties(installed.portable PROPERTIES FIXTURES_REQUIRED "conda;web"
 declare_test(workflows packages FOLDER installed COMMAND "${tests}/installed/conda.sh" workflows "${build_root}/actionlint")
 
 # A job array of a real Slurm, which is started for it.
-declare_test(slurm tools FOLDER systems BUILDS netsplit NEEDS slurmctld slurmd slurm-client munge
-             COMMAND "${tests}/systems/slurm.sh" ${program} "${PROJECT_BINARY_DIR}/slurm" PROPERTIES RESOURCE_LOCK slurm)
+declare_test(slurm tools FOLDER real_programs BUILDS netsplit NEEDS slurmctld slurmd slurm-client munge
+             COMMAND "${tests}/real_programs/slurm.sh" ${program} "${PROJECT_BINARY_DIR}/slurm" PROPERTIES RESOURCE_LOCK slurm)

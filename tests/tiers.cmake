@@ -1,4 +1,4 @@
-# Declares tests with their tier and their needs. `./netsplit test` (tests/run_tests.sh) reads the declarations from
+# Declares tests with their tier and their needs. `./netsplit test` (tests/dev/run_tests.sh) reads the declarations from
 # tests.tsv in the build folder, and installs and builds only what the selected tests need.
 
 set(test_table "${PROJECT_BINARY_DIR}/tests.tsv")
@@ -8,7 +8,7 @@ file(WRITE "${test_table}" "")
 #
 # TIER is quick, slow or a group of --all. FOLDER is the folder of tests/ that selects the test. The package `window` means Qt
 # and NETSPLIT_GUI=ON. A test that cannot run on this machine exits with 77.
-# ACCEPTANCE also puts the test into `test --acceptance`, which counts its cases under that kind (tests/test_counts.sh).
+# ACCEPTANCE also puts the test into `test --acceptance`, which counts its cases under that kind (tests/dev/test_counts.sh).
 function(declare_test name tier)
   cmake_parse_arguments(PARSE_ARGV 2 arg "" "FOLDER;ACCEPTANCE" "BUILDS;NEEDS;COMMAND;PROPERTIES")
   if("window" IN_LIST arg_NEEDS AND NOT NETSPLIT_GUI)
@@ -24,9 +24,9 @@ function(declare_test name tier)
     list(APPEND labels all)
   endif()
   if(arg_ACCEPTANCE)
-    file(STRINGS "${PROJECT_SOURCE_DIR}/tests/test_counts.sh" title REGEX "^ +${arg_ACCEPTANCE}\\) translate title ")
+    file(STRINGS "${PROJECT_SOURCE_DIR}/tests/dev/test_counts.sh" title REGEX "^ +${arg_ACCEPTANCE}\\) translate title ")
     if(NOT title)
-      message(FATAL_ERROR "${name}: tests/test_counts.sh has no kind ${arg_ACCEPTANCE}")
+      message(FATAL_ERROR "${name}: tests/dev/test_counts.sh has no kind ${arg_ACCEPTANCE}")
     endif()
     if(arg_NEEDS OR NOT "${arg_BUILDS}" MATCHES "^(netsplit)?$")
       message(FATAL_ERROR "${name} is an acceptance test, so it may build only netsplit, and may need no package")

@@ -51,8 +51,8 @@ gui::NamedTexts pyodide_files() {
 
 fs::path built_manual() {
   constexpr Text kNoManual{
-      "this needs the built manual. In netsplit's sources, run `sim/install/manual/build.py FOLDER`, and set NETSPLIT_MANUAL to that folder",
-      "hace falta el manual generado. En las fuentes de netsplit, ejecute `sim/install/manual/build.py CARPETA` y ponga esa carpeta en NETSPLIT_MANUAL"};
+      "this needs the built manual. In netsplit's sources, run `docs/site/build.py FOLDER`, and set NETSPLIT_MANUAL to that folder",
+      "hace falta el manual generado. En las fuentes de netsplit, ejecute `docs/site/build.py CARPETA` y ponga esa carpeta en NETSPLIT_MANUAL"};
   const char* const folder = std::getenv("NETSPLIT_MANUAL");
   if (std::error_code none; folder == nullptr || !fs::exists(fs::path(folder) / "search/sections.js", none))
     throw BadInput("--manual", say(kNoManual));

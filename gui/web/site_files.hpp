@@ -17,7 +17,7 @@ void make_folder(const std::filesystem::path& folder);
 /// Reads the files that a site needs from Pyodide's npm package.
 gui::NamedTexts pyodide_files();
 
-/// Returns the site that sim/install/manual/build.py has written.
+/// Returns the site that docs/site/build.py has written.
 std::filesystem::path built_manual();
 
 /// Copies the manual into a written application, and links it in the headers of the main pages.

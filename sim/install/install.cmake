@@ -45,7 +45,7 @@ add_custom_command(OUTPUT "${pages}/README.md" "${pages}/NEWS.gz" DEPENDS "${rea
   COMMAND gzip -9nc "${news}" > "${pages}/NEWS.gz")
 add_custom_target(netsplit_news ALL DEPENDS "${pages}/NEWS.gz")
 install(FILES "${pages}/README.md" "${pages}/NEWS.gz" DESTINATION "${CMAKE_INSTALL_DOCDIR}" COMPONENT program)
-install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs" DESTINATION "${CMAKE_INSTALL_DOCDIR}" COMPONENT program)
+install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs" DESTINATION "${CMAKE_INSTALL_DOCDIR}" COMPONENT program REGEX "/docs/site$" EXCLUDE)
 # The pages that the docs lead to, where they lead.
 file(GLOB linked CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/sim/protocols/*/README.md"
      "${PROJECT_SOURCE_DIR}/scenarios/*/*/README.md")
@@ -74,9 +74,9 @@ configure_package_config_file("${CMAKE_CURRENT_LIST_DIR}/netsplitConfig.cmake.in
 write_basic_package_version_file("${PROJECT_BINARY_DIR}/netsplitVersion.cmake" COMPATIBILITY AnyNewerVersion)
 install(FILES "${PROJECT_BINARY_DIR}/netsplitVersion.cmake" "${CMAKE_CURRENT_LIST_DIR}/netsplitConfigVersion.cmake"
         DESTINATION "${config_dir}" COMPONENT dev)
-install(FILES "${PROJECT_BINARY_DIR}/netsplitConfig.cmake"
-              "${CMAKE_CURRENT_LIST_DIR}/program.cmake" "${CMAKE_CURRENT_LIST_DIR}/registries.cmake" "${CMAKE_CURRENT_LIST_DIR}/file_libraries.cmake"
-              "${CMAKE_CURRENT_LIST_DIR}/outside_words.cmake" "${CMAKE_CURRENT_LIST_DIR}/outside_words.awk" "${CMAKE_CURRENT_LIST_DIR}/own_build.cmake" DESTINATION "${config_dir}" COMPONENT dev)
+set(helpers program.cmake registries.cmake file_libraries.cmake outside_words.cmake outside_words.awk own_build.cmake)
+list(TRANSFORM helpers PREPEND "${PROJECT_SOURCE_DIR}/sim/cmake/")
+install(FILES "${PROJECT_BINARY_DIR}/netsplitConfig.cmake" ${helpers} DESTINATION "${config_dir}" COMPONENT dev)
 
 set(components program dev)
 if(NETSPLIT_GUI)

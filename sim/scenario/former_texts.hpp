@@ -1,6 +1,6 @@
 #pragma once
 // Texts of shipped scenarios that were edited since commit 527c6886, whose hashes covered them.
-// The build makes the table from former_texts.tsv, which tests/former_texts.py writes.
+// The build makes the table from former_texts.tsv, which tests/dev/former_texts.py writes.
 
 #include <span>
 #include <string_view>

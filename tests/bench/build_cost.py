@@ -51,7 +51,7 @@ def compilations(build: Path) -> dict[Path, list[str]]:
 
 
 def name_of(unit: Path) -> str:
-    """The unit's name in sim/parts.cmake. For a single source, its folder in sim/, or "generated" if CMake writes it."""
+    """The unit's name in sim/cmake/parts.cmake. For a single source, its folder in sim/, or "generated" if CMake writes it."""
     if unit.name.startswith("cmake_pch"):
         return "headers"
     if named := re.fullmatch(r"unity_(.+)_\d+_cxx\.cxx", unit.name):

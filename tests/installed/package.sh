@@ -19,7 +19,7 @@ trap 'rm -rf --one-file-system -- "$root" "$root.debs"' EXIT
 
 cpack --config "$build/CPackConfig.cmake" -B "$root.debs" >"$root.log" 2>&1 || { cat "$root.log"; exit 1; }
 ! command -v lintian >/dev/null || lintian --fail-on error,warning "$root.debs"/*.deb
-cp -- "$root.debs"/*.deb "$tests/installed/your_own.sh" "$tests/systems/start_slurm.sh" "$root/srv"
+cp -- "$root.debs"/*.deb "$tests/installed/your_own.sh" "$tests/real_programs/start_slurm.sh" "$root/srv"
 cp -- /etc/hosts "$root/etc/hosts"  # slurmd asks for the name of this machine
 # All that is started there ends with it.
 unshare --mount --pid --fork --kill-child env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8 HOME=/root bash -c '

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Checks that a build names changed sources, and tells two changes apart. Usage: modified_build.sh sim/commit.cmake
+# Checks that a build names changed sources, and tells two changes apart. Usage: modified_build.sh sim/cmake/commit.cmake
 set -euo pipefail
 script=$1
 folder=$(realpath "$(mktemp -d)")

@@ -68,7 +68,7 @@ TEST_CASE("shipped scenarios are known by the hashes that reports of commit 527c
     Problems problems;
     const auto blueprint = scenario.blueprint(registry, overrides, {}, problems);
     REQUIRE(blueprint);
-    INFO(file << " " << variant << ": run tests/former_texts.py after you edit texts");
+    INFO(file << " " << variant << ": run tests/dev/former_texts.py after you edit texts");
     CHECK(scenario.has_hash(*read_fingerprint(hash), overrides, blueprint->scenario));
     CHECK_FALSE(scenario.has_hash(blueprint->scenario.hash + 1, overrides, blueprint->scenario));
     ++known;

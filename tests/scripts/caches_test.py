@@ -66,7 +66,7 @@ class CachesTest(unittest.TestCase):
         self.lint(0, "2 to check")
 
     def test_a_cached_warning_fails_the_build(self):
-        strict, compiler = SOURCES / "sim/install/fail_on_warning.sh", ["ccache", "c++", "-Wall", "-c"]
+        strict, compiler = SOURCES / "sim/cmake/fail_on_warning.sh", ["ccache", "c++", "-Wall", "-c"]
         self.write("b.cpp", "void two() { int unused; }\n")
         self.assertEqual(self.call("env", "LC_ALL=C.UTF-8", *compiler, "b.cpp"), 0)
         self.assertEqual(self.call(strict, *compiler, "b.cpp"), 1)

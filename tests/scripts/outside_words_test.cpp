@@ -16,7 +16,7 @@ std::string warning_of(const std::string& line) {
   const Folder folder;
   folder.file("mine.cpp", "\n" + line + "\n");
   const std::string command = "cd '" + folder.path() + "' && awk -f '" + source_dir() +
-                              "/sim/install/outside_words.awk' mine.cpp > said";
+                              "/sim/cmake/outside_words.awk' mine.cpp > said";
   REQUIRE(std::system(command.c_str()) == 0);
   return text_of(folder / "said");
 }

@@ -48,17 +48,11 @@ class RunnerTest(unittest.TestCase):
     def setUp(self):
         self.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.root = self.home / "clone"
-        shutil.copytree(SOURCES / "sim/install", self.root / "sim/install")
-        (self.root / "tests").mkdir()
+        for folder in ("sim/launcher", "tests/dev"):
+            shutil.copytree(SOURCES / folder, self.root / folder)
         (self.root / "gui").mkdir()
-        for file in (
-            "netsplit",
-            "CMakePresets.json",
-            "tests/run_tests.sh",
-            "tests/tiers.cmake",
-            *SOURCES.glob("tests/test_*.sh"),
-        ):
-            shutil.copy(SOURCES / file, self.root / (SOURCES / file).relative_to(SOURCES))
+        for file in ("netsplit", "CMakePresets.json", "tests/tiers.cmake"):
+            shutil.copy(SOURCES / file, self.root / file)
         self.write("CMakeLists.txt", PROJECT)
 
     def write(self, name, text):

@@ -26,7 +26,8 @@ KILLED = "g++: fatal error: Killed signal terminated program cc1plus"
 class System(unittest.TestCase):
     def setUp(self):
         self.home = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
-        shutil.copytree(SOURCES / "sim/install", self.home / "sim/install")
+        for folder in ("sim/launcher", "sim/cmake", "tests/dev"):
+            shutil.copytree(SOURCES / folder, self.home / folder)
         shutil.copy(SOURCES / "netsplit", self.home)
         for name, script in (("cat", CAT), ("cmake", CMAKE), ("ninja", ":"), ("nproc", "echo 16"), ("id", "echo 1000")):
             self.stand_in(name, script)
@@ -99,8 +100,6 @@ class Messages(System):
     def test_fedora_gets_one_dnf_line_for_each_command(self):
         self.without_libraries("ID=fedora\nVERSION_ID=43")
         for command in ("run x", "test --acceptance", "test", "gui"):
-            if command.startswith("test"):
-                shutil.copytree(SOURCES / "tests", self.home / "tests", ignore=only_scripts, dirs_exist_ok=True)
             self.refused(f"./netsplit {command}", r": sudo dnf install gcc-c\+\+ boost-devel( [\w-]+-devel)+\n$")
         self.refused("./netsplit setup no-such-package", "no Fedora package .*: no-such-package")
 
@@ -118,10 +117,6 @@ class Messages(System):
             self.stand_in("java", f"""[ "$1" != -version ] || printf '{first}\\nopenjdk version "{version}" 2024-07-16\\n' >&2""")
             self.assertEqual(self.call(start), 2 if is_old else 0)
             self.assertEqual(f"Java {version} is too old: netsplit needs JDK 17" in self.message, is_old, self.message)
-
-
-def only_scripts(folder, names):
-    return [name for name in names if not name.endswith(".sh")]
 
 
 class Compilers(System):

@@ -151,9 +151,9 @@ function nativeReport(...words) {
 }
 
 async function main() {
-  assert.equal(spawnSync(path.join(home, "sim/install/pyodide.sh"), [process.env.NETSPLIT_PYODIDE], { stdio: "inherit" }).status, 0);
+  assert.equal(spawnSync(path.join(home, "sim/launcher/pyodide.sh"), [process.env.NETSPLIT_PYODIDE], { stdio: "inherit" }).status, 0);
   process.env.NETSPLIT_MANUAL = path.join(there, "manual");
-  assert.equal(spawnSync(path.join(home, "sim/install/manual/build.py"), [process.env.NETSPLIT_MANUAL], { stdio: "inherit" }).status, 0);
+  assert.equal(spawnSync(path.join(home, "docs/site/build.py"), [process.env.NETSPLIT_MANUAL], { stdio: "inherit" }).status, 0);
   const written = call("page", "--app", "--python", "--manual", path.join(home, "tests/data/class"), "-o", path.join(there, "site"));
   assert.equal(written.status, 0, written.stderr);
   for (const name of ["index.html", "labs.html", "course/index.html"]) {

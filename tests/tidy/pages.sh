@@ -2,7 +2,7 @@
 # Checks the types of the pages' JavaScript, as its comments state them, and that nothing in it is unused. Usage:
 # pages.sh FOLDER, where the build has put the whole scripts.
 set -euo pipefail
-cp -- "$(dirname -- "$0")/../../sim/install/manual/theme/manual_search.js" "$1"
+cp -- "$(dirname -- "$0")/../../docs/site/theme/manual_search.js" "$1"
 cd -- "$1"
 cat >tsconfig.json <<'JSON'
 {

@@ -1,6 +1,6 @@
 #pragma once
 // Supports a user's project outside netsplit's sources: where `netsplit new` puts files, and the CMake lines
-// that build them. The CMake functions are in sim/install/program.cmake.
+// that build them. The CMake functions are in sim/cmake/program.cmake.
 
 #include <filesystem>
 #include <optional>

@@ -2,17 +2,18 @@
 # Tests ./netsplit in a checkout without sources: cmake, ninja and em++ are scripts that write down how they are called. The
 # programs that "cmake" builds print their name and arguments.
 set -euo pipefail
-sources=$(dirname -- "$(readlink -f -- "$0")")/..
+sources=$(dirname -- "$(readlink -f -- "$0")")/../..
 there=$(mktemp -d)
 trap 'rm -rf -- "$there"' EXIT
 fail() { printf 'wrapper.sh: %s\n' "$*" >&2; [[ ! -f $there/err ]] || cat -- "$there/err" >&2; exit 1; }
 holds() { [[ $1 == *"$2"* ]] || fail "«$2» is missing in «$1»"; }
 
-mkdir -p "$there/bin" "$there/sim/install" "$there/sim/protocols/ping" "$there/gui" "$there/tests/bench"
+mkdir -p "$there/bin" "$there/sim/protocols/ping" "$there/gui" "$there/tests/bench"
 cp -- "$sources/netsplit" "$there"
-cp -- "$sources"/sim/install/{*.sh,*.awk,help.*,own_verbs.es} "$there/sim/install"
+cp -r -- "$sources"/sim/{cmake,install,launcher} "$there/sim"
+cp -r -- "$sources/tests/dev" "$there/tests"
 cp -- "$sources/tests/bench/build_cost.py" "$there/tests/bench"
-printf '%s\n' 'basic heartbeat ping' 'commit two_phase' 'cluster +commit replicated_register' >"$there/sim/install/families.txt"
+printf '%s\n' 'basic heartbeat ping' 'commit two_phase' 'cluster +commit replicated_register' >"$there/sim/cmake/families.txt"
 touch -- "$there/CMakeLists.txt" "$there/CMakePresets.json" "$there/sim/one.cpp" "$there"/sim/protocols/ping/ping.{c,h}pp
 find "$there" -exec touch -d '1 minute ago' -- {} +
 cat >"$there/bin/cmake" <<'END'
@@ -63,7 +64,7 @@ holds "$(netsplit run --help --lang es)" 'Uso: ./netsplit run'
 holds "$(LC_ALL='' LANG=es_AR.UTF-8 ./netsplit help run 2>/dev/null)" 'Uso: ./netsplit run'
 [[ $(netsplit run --help --ascii --lang es | LC_ALL=C tr -d '\n -~') == '' ]] || fail 'the help for --ascii has other characters'
 own=$(sed -n '2,/^$/s/^#   .\/netsplit \([a-z]*\).*/\1/p' ./netsplit | sort -u)
-[[ $own == "$(sed -n 's/^  .\/netsplit \([a-z]*\).*/\1/p' sim/install/own_verbs.es | sort -u)" ]] || fail 'the languages have other verbs'
+[[ $own == "$(sed -n 's/^  .\/netsplit \([a-z]*\).*/\1/p' sim/launcher/own_verbs.es | sort -u)" ]] || fail 'the languages have other verbs'
 for verb in $own; do holds " $(netsplit --help --all | tr '\n' ' ')" " $verb "; done
 [[ $(netsplit --help) != *conform* && $(netsplit run --help) != *--shiviz* ]] || fail 'the short help has rare commands or flags'
 holds "$(netsplit help --all)" conform
@@ -157,7 +158,7 @@ grep -q ';cluster;' build/release/CMakeCache.txt || fail 'the protocol "register
 echo '— the percentage grows before the first step ends'
 : >said
 timeout 600 sh -c 'until grep -q "building ([1-9][0-9] %)" said; do sleep 0.1; done' |
-  jobs=2 language=en bash -c '. sim/install/command_line.sh; . sim/install/build_progress.sh
+  jobs=2 language=en bash -c '. sim/launcher/command_line.sh; . sim/launcher/build_progress.sh
     progress building "15000 one.o"' 2>said || fail "the progress is: $(<said)"
 
 echo '— --ascii does not change a path'

@@ -8,7 +8,7 @@ sources=$(readlink -f -- "$(dirname -- "$0")/../..")
 roots=$(readlink -m -- "$1")
 manifest=$sources/docs/jobs/kubernetes.yaml
 skip() { echo "skipped: $*"; exit 77; }
-docker() { FAKE_DOCKER_ROOTS=$roots "$sources/tests/systems/fake_docker.py" "$@"; }
+docker() { FAKE_DOCKER_ROOTS=$roots "$sources/tests/toolchains/fake_docker.py" "$@"; }
 block() { awk -v wanted="$1" '/^```/ { inside = /shell/ && ++count == wanted; next } inside' "$sources/docs/docker.md"; }
 manifest_value() { sed -n "s/^ *$1: //p" "$manifest"; }
 

@@ -1,4 +1,4 @@
-# The results of tiers and groups, for tests/run_tests.sh. Needs $here, $command and command_line.sh.
+# The results of tiers and groups, for tests/dev/run_tests.sh. Needs $here, $command and command_line.sh.
 #
 # All clones of a user share the records. TIER/DIGEST has the last run with those inputs: "RESULT COMMIT DATE TIME".
 # TIER/last-pass has the last pass with any inputs: "COMMIT DATE TIME".

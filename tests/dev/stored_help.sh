@@ -4,7 +4,7 @@
 # the program. Without them, their stored pages are kept. --no-window ignores netsplit-gui, which may be out of date.
 set -euo pipefail
 program=$(readlink -f -- "$1")
-sources=$(dirname -- "$(readlink -f -- "$0")")/..
+sources=$(dirname -- "$(readlink -f -- "$0")")/../..
 none=$(mktemp -d)
 trap 'rm -rf -- "$none"' EXIT
 export LC_ALL=C.UTF-8 NETSPLIT_HOME=$sources
@@ -29,7 +29,7 @@ is_there() { [[ $1 != gui && $1 != page || -x $program-$1 && $1$flag != gui--no-
 stored() { awk -v title="=== $1" '/^=== /{ on = $0 == title; next } on' "$2"; }
 
 for language in en es; do
-  help=$sources/sim/install/help.$language
+  help=$sources/sim/launcher/help.$language
   [[ ${2:-} != --write ]] || for page in "${pages[@]}"; do
     printf '=== %s\n' "$page"
     is_there "$page" || { stored "$page" "$help"; continue; }

@@ -1,4 +1,4 @@
-# The first commands in a new clone, for ./netsplit. `run` and `why` build netsplit_first (sim/first_program.cmake), which has only
+# The first commands in a new clone, for ./netsplit. `run` and `why` build netsplit_first (sim/cmake/first_program.cmake), which has only
 # the families of protocols that they need. Needs $here, $builds, is_current and command_line.sh.
 
 # choose_program WORD…: sets program. netsplit_first cannot predict, and cannot read a live cluster's split (FILE#NAME).
@@ -12,7 +12,7 @@ choose_program() {
 # A mistyped command must not start the first build. The stored help may lack a new command, but its source exists.
 refuse_unknown_command() {
   [[ ! -x $builds/release/netsplit && $command != --version ]] || return 0
-  ! grep -qxF -- "=== $command" "$here/sim/install/help.en" || return 0
+  ! grep -qxF -- "=== $command" "$here/sim/launcher/help.en" || return 0
   ! grep -rqsF -- "Command ${command//-/_}_command(" "$here/sim/cli" || return 0
   local word=${command//[[:cntrl:]]/?}
   tell "\"$word\" is not a command. ./netsplit --help lists the commands." \
@@ -70,12 +70,12 @@ announce_families() {  # announce_families FAMILIES
 
 families_of() {  # Prints the family of each folder that is a line of standard input.
   awk 'NR > FNR { print ($0 in family) ? family[$0] : "other"; next } /^[a-z]/ { for (i = 2; i <= NF; ++i) family[$i] = $1 }' \
-    "$here/sim/install/families.txt" -
+    "$here/sim/cmake/families.txt" -
 }
 
 protocol_folders() {  # Prints the folder of each protocol whose name or folder is a line of standard input.
   awk 'NR == FNR { wanted[$0]; next } $1 in wanted || $2 in wanted { print $1 }' - \
-    <(awk -f "$here/sim/install/protocol_names.awk" "$here"/sim/protocols/*/*.hpp | tr - _)
+    <(awk -f "$here/sim/cmake/protocol_names.awk" "$here"/sim/protocols/*/*.hpp | tr - _)
 }
 
 # names_in WORD…: the words of this command line and of its scenarios that may name a protocol.

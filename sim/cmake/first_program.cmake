@@ -1,10 +1,10 @@
 # netsplit_first: the program that a new clone builds before its first run. It has the commands `run` and `why`, and the families
 # of protocols that ./netsplit found in its scenarios. The whole program links the same objects.
 
-set(NETSPLIT_FIRST_FAMILIES basic CACHE STRING "The families of sim/install/families.txt that netsplit_first has")
+set(NETSPLIT_FIRST_FAMILIES basic CACHE STRING "The families of sim/cmake/families.txt that netsplit_first has")
 
 list(TRANSFORM shipped_protocols REPLACE ".+" "protocols/\\0/\\0.hpp" OUTPUT_VARIABLE headers)
-execute_process(COMMAND awk -f install/protocol_names.awk ${headers} WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
+execute_process(COMMAND awk -f cmake/protocol_names.awk ${headers} WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
                 OUTPUT_VARIABLE protocol_names COMMAND_ERROR_IS_FATAL ANY)
 string(REGEX REPLACE "[^ ]+ ([^\n]+)\n" "\\1;" protocol_names "${protocol_names}")
 

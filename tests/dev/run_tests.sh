@@ -1,8 +1,8 @@
 # `./netsplit test`: selects tests, installs and builds what they need, and runs them with ctest.
 # tests/tiers.cmake declares the tests. Needs $here, $builds, $jobs, to_accept, to_test, need, have, build and command_line.sh.
 
-. "$here/tests/test_counts.sh"
-. "$here/tests/test_records.sh"
+. "$here/tests/dev/test_counts.sh"
+. "$here/tests/dev/test_records.sh"
 
 groups=(sanitizers sweeps web compilers debian13 packages tools)
 

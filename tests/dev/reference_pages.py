@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Compares the generated blocks of four pages in docs/reference with what the program prints: reference_pages.py PROGRAM
 
-With NETSPLIT_WRITE=1, it rewrites the blocks instead. The commands come from sim/install/help.en, which stored_help.sh writes.
+With NETSPLIT_WRITE=1, it rewrites the blocks instead. The commands come from sim/launcher/help.en, which stored_help.sh writes.
 """
 
 import difflib
@@ -13,7 +13,7 @@ import sys
 from collections.abc import Iterable
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 PAGES = ROOT / "docs/reference"
 BLOCK = re.compile(r"^<!-- generated: (.*?) -->\n.*?^<!-- end -->", re.DOTALL | re.MULTILINE)
 # The first words of the sections of `describe PROTOCOL` that have metrics.
@@ -44,7 +44,7 @@ def sections(level: str, bodies: dict[str, str]) -> str:
 
 
 def commands() -> Blocks:
-    _, *parts = re.split(r"^=== (.*)\n", (ROOT / "sim/install/help.en").read_text("utf-8"), flags=re.MULTILINE)
+    _, *parts = re.split(r"^=== (.*)\n", (ROOT / "sim/launcher/help.en").read_text("utf-8"), flags=re.MULTILINE)
     # The page "run --all" follows the page "run", and replaces it.
     helps = {name.removesuffix(" --all"): f"```text\n{text}```" for name, text in sorted(zip(parts[::2], parts[1::2]))}
     overview = helps.pop("main")

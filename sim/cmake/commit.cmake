@@ -4,7 +4,7 @@ execute_process(COMMAND git -C "${SOURCE}" rev-parse --show-toplevel OUTPUT_VARI
 execute_process(COMMAND git -C "${SOURCE}" rev-parse --short=10 HEAD OUTPUT_VARIABLE commit ERROR_QUIET OUTPUT_STRIP_TRAILING_WHITESPACE)
 # A copy of the sources within somebody else's repository is not of that repository's commit.
 if(NOT top STREQUAL SOURCE)
-  file(STRINGS "${SOURCE}/sim/archived_commit.txt" commit LIMIT_COUNT 1)
+  file(STRINGS "${SOURCE}/sim/cmake/archived_commit.txt" commit LIMIT_COUNT 1)
 endif()
 if(NOT commit MATCHES "^[0-9a-f]+$")
   set(commit "")

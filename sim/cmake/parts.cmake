@@ -65,8 +65,8 @@ endfunction()
 relative_sources(unassigned ${library_sources})
 
 # Each family of protocols is a part. It has the variables FAMILY_protocols and FAMILY_needs.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS install/families.txt)
-file(STRINGS install/families.txt lines REGEX "^[a-z]")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/families.txt)
+file(STRINGS cmake/families.txt lines REGEX "^[a-z]")
 set(families "")
 set(other_protocols ${shipped_protocols})
 foreach(line IN LISTS lines)
@@ -142,7 +142,7 @@ set_source_files_properties(clusters/logs/messages.cpp clusters/logs/streams.cpp
 # g++ 12 reports an iterator in the shortest paths of Boost.Graph as uninitialised.
 set_source_files_properties(net/layout.cpp PROPERTIES COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
 
-# A user's program replaces the registries, home.cpp and commit.cpp (install/program.cmake). The linker replaces only whole
+# A user's program replaces the registries, home.cpp and commit.cpp (cmake/program.cmake). The linker replaces only whole
 # object files, so these sources are in no unit.
 set(registry_sources "${generated}/registry.cpp")
 list(APPEND cluster_family_sources "${generated}/strategies.cpp")

@@ -11,7 +11,7 @@ for command in slurmctld slurmd sbatch munged; do
   command -v $command >/dev/null || { echo "skipped: $command is not installed"; exit 77; }
 done
 
-. "$sources/tests/systems/start_slurm.sh"
+. "$sources/tests/real_programs/start_slurm.sh"
 mkdir -- "$folder"/{bin,jobs}
 fail() { echo "failed: $*"; tail -n 5 -- "$folder"/log/*.log "$folder"/jobs/*.txt 2>/dev/null; exit 1; }
 ln -s -- "$program" "$folder/bin/netsplit"

@@ -15,7 +15,7 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parents[2]
+ROOT = HERE.parents[1]
 DOCS = ROOT / "docs"
 KEPT_SUFFIXES = {".md", ".png", ".svg", ".gif", ".jpg", ".pdf"}
 FENCE = re.compile(r"(^ *```.*?^ *```$)", re.DOTALL | re.MULTILINE)

@@ -10,7 +10,7 @@ from pathlib import Path
 from urllib.parse import quote, unquote
 
 ROOT = Path(__file__).resolve().parents[2]
-BUILD = ROOT / "sim/install/manual/build.py"
+BUILD = ROOT / "docs/site/build.py"
 
 
 class Manual(unittest.TestCase):

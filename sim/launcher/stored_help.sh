@@ -1,5 +1,5 @@
 # Help without a build, for ./netsplit. help.en and help.es beside this file hold the pages that the program prints;
-# tests/stored_help.sh compares and rewrites them. Needs $here, $builds, die, is_current and command_line.sh.
+# tests/dev/stored_help.sh compares and rewrites them. Needs $here, $builds, die, is_current and command_line.sh.
 
 # Prints the help for $command and exits. Returns if no page is stored for the command. A program that is newer than its
 # sources prints its own help, because its texts may have changed.
@@ -20,13 +20,13 @@ answer_help() {
   [[ $language =~ ^(en|es)$ ]] || die '--lang must be en or es.'
   # Only a command with rare flags has a second page.
   for title in ${wants_all:+"$command --all"} "$command"; do
-    text=$(awk -v title="=== $title" '/^=== /{ on = $0 == title; next } on' "$here/sim/install/help.$language" 2>/dev/null)
+    text=$(awk -v title="=== $title" '/^=== /{ on = $0 == title; next } on' "$here/sim/launcher/help.$language" 2>/dev/null)
     [[ ! $text ]] || { print_text "$text"; exit 0; }
   done
 }
 
 own_verbs() {  # The verbs of ./netsplit that the program does not have.
-  if [[ $language == es ]]; then cat -- "$here/sim/install/own_verbs.es"
+  if [[ $language == es ]]; then cat -- "$here/sim/launcher/own_verbs.es"
   else sed -n '2,/^$/s/^# \{0,1\}//p' "$here/netsplit"; fi
 }
 

@@ -3,5 +3,5 @@
 # as skipped.
 set -euo pipefail
 [[ -x /usr/bin/jupyter-nbconvert ]] || { echo "skipped: jupyter-nbconvert is not installed"; exit 77; }
-"$(dirname -- "$0")/../notebooks/render.sh" "$1" "$2" "$3" --seeds 1..4
+"$(dirname -- "$0")/../../notebooks/render.sh" "$1" "$2" "$3" --seeds 1..4
 grep -q 'src="data:image/png' "$2/$3.html" || { echo "$3.html has no figure"; exit 1; }

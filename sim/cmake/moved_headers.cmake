@@ -138,8 +138,8 @@ set(moved_headers
   "trace/observer.hpp trace/record.hpp"
 )
 
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${CMAKE_CURRENT_LIST_DIR}/install/headers.txt")
-file(STRINGS "${CMAKE_CURRENT_LIST_DIR}/install/headers.txt" installed_headers REGEX "^[a-z]")
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/sim/install/headers.txt")
+file(STRINGS "${PROJECT_SOURCE_DIR}/sim/install/headers.txt" installed_headers REGEX "^[a-z]")
 
 # Whole folders that moved.
 foreach(header IN LISTS installed_headers)

@@ -1,4 +1,4 @@
-# Counts the test cases of a run of ctest, for tests/run_tests.sh. Needs $test_dir and command_line.sh.
+# Counts the test cases of a run of ctest, for tests/dev/run_tests.sh. Needs $test_dir and command_line.sh.
 
 # cases_of_tests JUNIT: prints "NAME PASSED FAILED" for each test, with tabs. It reads the counts that Catch2, unittest, golden
 # runs and transcripts print. Any other test is one case. A failed test has at least one failed case.

@@ -11,7 +11,7 @@ import sys
 from pathlib import Path
 from typing import Any
 
-SOURCES = Path(__file__).resolve().parents[1]
+SOURCES = Path(__file__).resolve().parents[2]
 RELEASE = "527c6886"
 TEXTS = {"title", "about", "sources", "says", "hint", "fails", "bookmarks", "words"}
 TEXTS |= {"headline", "subject"}
