@@ -1,0 +1,1 @@
+dev/former_texts.py

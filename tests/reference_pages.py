@@ -1,0 +1,1 @@
+dev/reference_pages.py

@@ -1,0 +1,1 @@
+dev/stored_help.sh
