@@ -1,0 +1,91 @@
+# Configures and builds a preset, for ./netsplit. Needs $here, $builds and the other scripts of this folder.
+
+# Compilers run faster if malloc asks for large pages. Other C libraries than glibc 2.35 or newer ignore the variable.
+with_large_pages() { GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1:glibc.malloc.top_pad=67108864} "$@"; }
+
+failed() {  # failed LOG WHAT: the errors or else the end of the log, and the reason when it is the disk.
+  # The notes after an error often name its cause. Chains of includes and ninja's own lines would hide them.
+  local noise='/^(In file included| +) from /d; /^\[[0-9]+\/[0-9]+\] /d; /^FAILED: /,+1d'
+  local limit=(-m 10)
+  [[ ! ${CI:-} ]] || limit=()
+  grep -A 8 "${limit[@]}" -E '(error|Error):? |undefined reference|multiple definition' <(sed -E "$noise" -- "$1") >&2 || tail -n 40 -- "$1" >&2
+  [[ $(df -Pk -- "$builds" | awk 'NR == 2 { print $4 }') -gt 20000 ]] || die "$2 failed: the disk of $builds is full"
+  tell "$2 failed; the whole log is in" 'la compilación ha fallado; el registro completo está en' "$1"
+  exit 2
+}
+
+configure() {  # configure PRESET [-DNAME=VALUE…]: runs CMake in a new build folder, or to change an option.
+  local preset=$1 dir=$builds/$1 log=$builds/$1/build.log with=("${@:2}") option
+  # A checkout that was copied or moved brings a build that belongs to another place.
+  if [[ -f $dir/CMakeCache.txt ]] && ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$here" "$dir/CMakeCache.txt"; then
+    find "$dir" -mindepth 1 ! -name .lock ! -name build.log -delete
+  fi
+  [[ -f $dir/build.ninja ]] || rm -f -- "$dir/CMakeCache.txt"
+  # If ccache was installed after the first build of the tests, it replaces the precompiled headers.
+  if [[ $preset == test ]] && have ccache && grep -qs =CCACHE-NOTFOUND "$dir/CMakeCache.txt"; then with+=(-UNETSPLIT_PRECOMPILE); fi
+  # The acceptance tests may have configured the build before Catch2 was installed.
+  if grep -qs =Catch2_DIR-NOTFOUND "$dir/CMakeCache.txt" && have catch2; then with+=(-UCatch2_DIR); fi
+  for option in NETSPLIT_WERROR NETSPLIT_PRECOMPILE; do
+    [[ ! ${!option:-} ]] || grep -qsxF "$option:BOOL=${!option}" "$dir/CMakeCache.txt" || with+=("-D$option=${!option}")
+  done
+  [[ ! -f $dir/build.ninja || ${with[*]} ]] || return 0
+  [[ -f $dir/build.ninja ]] || tell 'preparing a first build in' 'preparando la primera compilación en' "$dir"
+  (cd -- "$here" && cmake --preset "$preset" -B "$dir" "${with[@]}") >"$log" 2>&1 9>&- ||
+    failed "$log" "cmake --preset $preset"
+}
+
+is_current() {  # is_current PRESET TARGET: was it built after the last change of a source? Other changes are known to ninja only.
+  local built=$builds/$1/.built-$2
+  [[ $1 =~ ^(release|web)$ && -f $built && ! $(find "$here"/{CMakeLists.txt,CMakePresets.json,sim,gui} -type f ! -name '*.md' -newer "$built" -print -quit) ]]
+}
+
+needs_window() { [[ " $* " =~ \ netsplit_(window|gui(_bench|_tests|_window)?)\  ]]; }  # needs_window TARGET…
+
+build() {  # build PRESET [TARGET…]: configures when that was not done here yet, then lets ninja decide.
+  local preset=$1 dir=$builds/$1 log=$builds/$1/build.log
+  shift
+  if ! { mkdir -p -- "$dir" && exec 9>"$dir/.lock" && echo >>"$log"; } 2>/dev/null; then
+    [[ $preset == release && -x $dir/netsplit && ! -w $dir ]] && return
+    die "cannot write to $dir (full or read-only?). To build elsewhere: NETSPLIT_BUILD_DIR=DIR ./netsplit …"
+  fi
+  if command -v flock >/dev/null && ! flock -n 9; then
+    if [[ $# == 1 ]] && is_current "$preset" "$1"; then exec 9>&-; return 0; fi
+    tell "waiting for another ./netsplit that builds $preset" "esperando a que otro ./netsplit termine de compilar $preset"
+    flock 9
+  fi
+  # Debian's emscripten has modules there that another node than Debian's does not look for.
+  [[ $preset != web ]] || export NODE_PATH=/usr/share/nodejs
+  local with=() families=''
+  ! needs_window "$@" || grep -qs '^NETSPLIT_GUI:BOOL=ON' "$dir/CMakeCache.txt" || with=(-DNETSPLIT_GUI=ON)
+  [[ $command/$preset != test/release ]] || grep -qs '^NETSPLIT_TESTS:BOOL=ON' "$dir/CMakeCache.txt" ||
+    with+=(-DNETSPLIT_{TESTS,TESTS_ON_DEMAND,CONFIGURATIONS}=ON)
+  if [[ $preset == release && ${1:-} == netsplit_first ]]; then
+    families=$(needed_families "${words[@]}")
+    if can_skip_unfinished_build "$families"; then exec 9>&-; return 0; fi
+    announce_families "$families"
+    [[ $families == "$(configured_families)" ]] || with=("-DNETSPLIT_FIRST_FAMILIES=${families//$'\n'/;}")
+  fi
+  configure "$preset" "${with[@]}"
+  local begun plan='' what
+  printf -v begun '%(%s)T' -1
+  if [[ ${with[*]} || ($families && $families != "$(built_families)") ]] || ! is_current "$preset" "${1:-}"; then
+    plan=$(planned "$dir" "$@")
+  fi
+  case $preset in
+    release) translate what building compilando ;;
+    web) translate what 'building the simulator for browsers' 'compilando el simulador para navegadores' ;;
+    *) translate what "building $preset" "compilando $preset" ;;
+  esac
+  [[ $jobs ]] || count_jobs
+  # CI wants all errors of a build, and a user wants the first one soon.
+  until NINJA_STATUS='[%f/%t] ' with_large_pages cmake --build "$dir" -j "$jobs" ${1:+--target "$@"} ${CI:+-- -k 0} 2>&1 9>&- |
+    tee -- "$log" | progress "$what" "$plan"; do
+    lacked_memory "$log" || failed "$log" "building $preset"
+    use_fewer_jobs
+    plan=$(planned "$dir" "$@")
+  done
+  grep -F ': warning: netsplit: ' -- "$log" >&2 || true  # of a protocol whose runs would differ
+  [[ ! $families ]] || printf '%s\n' "$families" >"$dir/.first-families"
+  [[ ! ${1:-} ]] || touch -d "@$begun" -- "$dir/.built-$1"
+  exec 9>&-
+}

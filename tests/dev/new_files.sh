@@ -1,0 +1,23 @@
+# Lists the files that the formatters and linters check. Needs $here.
+
+# The first commit that users have. Files older than it get no pass of clang-tidy for their own sake.
+first_commit=052c42f
+new_files() {  # new_files PATTERN…: prints absolute paths, each ended by NUL.
+  if ! git -C "$here" cat-file -e "$first_commit^{commit}" 2>/dev/null; then
+    say "this clone has no history back to $first_commit: no file counts as new"
+    return
+  fi
+  # A file that has moved keeps its age, however much it has changed before or since.
+  local file former
+  local -A is_old=()
+  while IFS= read -r file; do is_old[$file]=1; done < <(git -C "$here" ls-tree -r --name-only "$first_commit")
+  while IFS=$'\t' read -r _ former file; do
+    [[ -z $former || -z ${is_old[$former]-} ]] || is_old[$file]=1
+  done < <(git -C "$here" log --reverse --format= --name-status --diff-filter=R -M "$first_commit..")
+  {
+    git -C "$here" diff -z --name-only --diff-filter=A -M -l0 "$first_commit" -- "$@"
+    git -C "$here" ls-files -z --others --exclude-standard -- "$@"
+  } | while IFS= read -r -d '' file; do
+    [[ ! $file =~ ^(sim|gui|tests|notebooks|docs/site)/ || $file == tests/compat/* || -L $here/$file || -n ${is_old[$file]-} ]] || printf '%s\0' "$here/$file"
+  done
+}
