@@ -15,6 +15,6 @@ count_jobs
 tidy=(with_large_pages xargs -0 -r -n 1 -P "$jobs" clang-tidy-22 --quiet)
 if [[ ${2:-} == --new ]]; then
   mapfile -d '' files < <(new_files '*.[ch]pp')
-  with_large_pages "$here/tests/tidy/lint.py" "$here" "$builds/dev" "${files[@]}"
+  LINT_JOBS=$jobs with_large_pages "$here/tests/tidy/lint.py" "$here" "$builds/dev" "${files[@]}"
 elif (($# > 1)); then printf '%s\0' "${@:2}" | "${tidy[@]}" -p "$builds/dev"
 else find "$here/sim" -name '*.cpp' -print0 | "${tidy[@]}" -p "$builds/dev"; fi && exit $code

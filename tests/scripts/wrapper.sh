@@ -10,7 +10,8 @@ holds() { [[ $1 == *"$2"* ]] || fail "«$2» is missing in «$1»"; }
 
 mkdir -p "$there/bin" "$there/sim/protocols/ping" "$there/gui" "$there/tests/bench"
 cp -- "$sources/netsplit" "$there"
-cp -r -- "$sources"/sim/{cmake,install,launcher} "$there/sim"
+cp -r -- "$sources"/sim/{cmake,launcher} "$there/sim"
+mkdir "$there/sim/install" && cp -- "$sources/sim/install/package.sh" "$there/sim/install"
 cp -r -- "$sources/tests/dev" "$there/tests"
 cp -- "$sources/tests/bench/build_cost.py" "$there/tests/bench"
 printf '%s\n' 'basic heartbeat ping' 'commit two_phase' 'cluster +commit replicated_register' >"$there/sim/cmake/families.txt"

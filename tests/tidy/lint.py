@@ -157,7 +157,7 @@ class Linter:
         print(f"clang-tidy: {len(pending)} to check, {len(sources) - len(pending)} passed unchanged", flush=True)
         for source in set(sources) - set(pending):
             source.record.touch()
-        with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        with ThreadPoolExecutor(int(os.environ.get("LINT_JOBS", len(os.sched_getaffinity(0))))) as pool:
             results = list(pool.map(self.check, units_of(pending)))
         for record in sorted(self.passes.iterdir(), key=os.path.getmtime)[:-KEPT_PASSES]:
             record.unlink(missing_ok=True)
