@@ -167,7 +167,7 @@ declare_test(validation.table quick FOLDER validate ACCEPTANCE table
              COMMAND Python3::Interpreter "${tests}/validate/published_table_test.py")
 
 # The test cases of Pekko and etcd, and our own in their format. The test also fails if a case is skipped, or if fewer than 318 pass.
-file(GLOB conformance_cases CONFIGURE_DEPENDS "${tests}/data/conformance/*.json")
+file(GLOB conformance_cases CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/docs/examples/conformance/*.json")
 declare_test(conformance.cases quick FOLDER conformance ACCEPTANCE conformance BUILDS netsplit
              COMMAND netsplit conform ${conformance_cases} --skipped --lang en
              PROPERTIES FAIL_REGULAR_EXPRESSION "[1-9][0-9]* skipped;\n([12]?[0-9]?[0-9]|30[0-9]|31[0-7]) passed")

@@ -33,10 +33,11 @@ foreach(folder modules templates exercises labs gradescope)
           PATTERN __pycache__ EXCLUDE
           REGEX "(\\.sh|/run_autograder)$" PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 endforeach()
-# What the examples of --help name.
-install(DIRECTORY "${PROJECT_SOURCE_DIR}/tests/data/members" "${PROJECT_SOURCE_DIR}/tests/data/night"
-        "${PROJECT_SOURCE_DIR}/tests/data/conformance"
-        DESTINATION "${shared}/netsplit/tests/data" COMPONENT program)
+# The manuals up to 0.4.0 name these examples below tests/data.
+foreach(example members night conformance)
+  install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/examples/${example}" DESTINATION "${shared}/netsplit/tests/data" COMPONENT program)
+endforeach()
+install(FILES "${PROJECT_SOURCE_DIR}/sim/validate/papers.json" DESTINATION "${CMAKE_INSTALL_DOCDIR}/tests/data" COMPONENT program)
 # The changelog is compressed, and the link in the README follows it.
 set(readme "${PROJECT_SOURCE_DIR}/README.md")
 set(news "${PROJECT_SOURCE_DIR}/CHANGELOG.md")
@@ -49,7 +50,7 @@ install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs" DESTINATION "${CMAKE_INSTALL_DOCD
 # The pages that the docs lead to, where they lead.
 file(GLOB linked CONFIGURE_DEPENDS RELATIVE "${PROJECT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/sim/protocols/*/README.md"
      "${PROJECT_SOURCE_DIR}/scenarios/*/*/README.md")
-foreach(page ${linked} LICENSE tests/data/papers.json sim/clusters/advice/faults.json)
+foreach(page ${linked} LICENSE sim/validate/papers.json sim/clusters/advice/faults.json)
   get_filename_component(folder "${page}" DIRECTORY)
   install(FILES "${PROJECT_SOURCE_DIR}/${page}" DESTINATION "${CMAKE_INSTALL_DOCDIR}/${folder}" COMPONENT program)
 endforeach()

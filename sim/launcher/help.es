@@ -920,9 +920,9 @@ Opciones
   -h, --help              imprime esta página
 
 Ejemplos
-  ./netsplit decide --strategy keep-majority tests/data/members/a.json tests/data/members/c.json
+  ./netsplit decide --strategy keep-majority docs/examples/members/a.json docs/examples/members/c.json
       un archivo de cada lado
-  ./netsplit decide --all tests/data/members/a.json
+  ./netsplit decide --all docs/examples/members/a.json
       todas las estrategias, con un solo archivo
 === review
 Revisa los ajustes de Akka, Pekko, Erlang o una base de datos, o los elige.
@@ -971,7 +971,7 @@ Otras opciones
 Las 41 opciones: ./netsplit review --help --all
 
 Ejemplos
-  ./netsplit review tests/data/night/application.conf --nodes 3
+  ./netsplit review docs/examples/night/application.conf --nodes 3
       revisa el archivo de un clúster inventado
   ./netsplit review --nodes 3 --zones 3
       elige una estrategia para Akka o Pekko
@@ -1070,7 +1070,7 @@ Otras opciones
   -h, --help              imprime esta página
 
 Ejemplos
-  ./netsplit review tests/data/night/application.conf --nodes 3
+  ./netsplit review docs/examples/night/application.conf --nodes 3
       revisa el archivo de un clúster inventado
   ./netsplit review --nodes 3 --zones 3
       elige una estrategia para Akka o Pekko
@@ -1164,7 +1164,7 @@ Ejecuta los casos de prueba de una implementación de referencia con el código 
 netsplit.
 Uso: ./netsplit conform ARCHIVO… [opciones]
 
-ARCHIVO tiene casos de conformidad, como los de tests/data/conformance: una
+ARCHIVO tiene casos de conformidad, como los de docs/examples/conformance: una
 lista "cases", cada uno con un "kind", o "sections". La salida cuenta los
 resultados por sección y enumera los casos fallidos. Un caso se omite si
 netsplit no admite su kind o algo de su contenido. Código de salida: 0 si no
@@ -1178,7 +1178,7 @@ Opciones
   -h, --help              imprime esta página
 
 Ejemplos
-  ./netsplit conform tests/data/conformance/sbr-basic.json
+  ./netsplit conform docs/examples/conformance/sbr-basic.json
       los casos del split brain resolver
 === gui
 Uso: ./netsplit gui [opciones] [ESCENARIO]
@@ -1365,7 +1365,7 @@ Opciones
   -h, --help              imprime esta página
 
 Ejemplos
-  ./netsplit assign --lessons 1 --students tests/data/class/students.txt -o week-1
+  ./netsplit assign --lessons 1 --students docs/examples/class/students.txt -o week-1
       la lección 1 del curso incluido
 
 Código de salida: 0 hecho, 2 entrada errónea
@@ -1399,7 +1399,7 @@ Opciones
   -h, --help              imprime esta página
 
 Ejemplos
-  ./netsplit grade tests/data/class/answers -o marks  una clase pequeña
+  ./netsplit grade docs/examples/class/answers -o marks  una clase pequeña
 
 Código de salida: 0 hecho, 2 entrada errónea
 === completion

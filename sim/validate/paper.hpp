@@ -1,6 +1,6 @@
 #pragma once
 // Values of papers and closed forms, read from a file: a list of entries of id, parameters, metric, value and
-// tolerance. The shipped one is tests/data/papers.json, and a copy of it is in the program.
+// tolerance. The shipped one is sim/validate/papers.json, and a copy of it is in the program.
 
 #include <optional>
 #include <string>

@@ -137,7 +137,7 @@ def with_wildcards(expected: list[str], output: list[str]) -> list[str]:
 
 def prepare(folder: Path, program: Path, crash_file: Path) -> None:
     """Copies the data that commands read, so that no command can change the repository by accident."""
-    for data in ("scenarios", "docs/courses", "docs/examples/split", "sim/programs", "tests/data", "tests/compat"):
+    for data in ("scenarios", "docs/courses", "docs/examples", "sim/programs", "tests/data", "tests/compat"):
         shutil.copytree(SOURCES / data, folder / data)
     wrapper = folder / "netsplit"
     words = {"program": shlex.quote(str(program)), "crash_file": shlex.quote(str(crash_file))}

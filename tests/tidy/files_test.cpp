@@ -35,7 +35,9 @@ bool begins(std::string_view text, std::string_view prefix) {
 }
 
 /// Kept byte by byte: data, and what users of earlier versions wrote and stored.
-bool is_data(std::string_view path) { return begins(path, "tests/data/") || begins(path, "tests/compat/"); }
+bool is_data(std::string_view path) {
+  return begins(path, "tests/data/") || begins(path, "docs/examples/") || begins(path, "tests/compat/");
+}
 
 /// A header opens with `#pragma once` and, in the next two lines, a comment.
 bool opens_well(std::string_view header) {

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Checks that each value of tests/data/papers.json stands in the table of docs/trust/published-values.md, and has not failed there.
+"""Checks that each value of sim/validate/papers.json stands in the table of docs/trust/published-values.md, and has not failed there.
 
 `validate --quick` leaves out the long experiments. A changed value therefore needs a new table from the full command.
 """
@@ -47,7 +47,7 @@ def problem_of(entry, rows):
 
 if __name__ == "__main__":
     table = table_entries()
-    entries = json.loads((ROOT / "tests/data/papers.json").read_text("utf-8"))
+    entries = json.loads((ROOT / "sim/validate/papers.json").read_text("utf-8"))
     problems = [f"{entry['id']}: {problem}" for entry in entries if (problem := problem_of(entry, table.get(entry["id"])))]
     passed = len(entries) - len(problems)
     problems += [f"{name}: it is only in the table" for name in sorted(table.keys() - {entry["id"] for entry in entries})]

@@ -105,11 +105,11 @@ Command conform_command() {
       "Ejecuta los casos de prueba de una implementación de referencia con el código de netsplit."};
   command.usage = "FILE… [flags]";
   command.more = {
-      "FILE has conformance cases, like those in tests/data/conformance: a list \"cases\", each with a "
+      "FILE has conformance cases, like those in docs/examples/conformance: a list \"cases\", each with a "
       "\"kind\", or \"sections\". The output counts the results by section and lists the failed cases. "
       "A case is skipped if netsplit does not support its kind, or something in it. Exit code: 0 if no "
       "case failed, 1 if one did.",
-      "FILE tiene casos de conformidad, como los de tests/data/conformance: una lista \"cases\", cada "
+      "FILE tiene casos de conformidad, como los de docs/examples/conformance: una lista \"cases\", cada "
       "uno con un \"kind\", o \"sections\". La salida cuenta los resultados por sección y enumera los "
       "casos fallidos. Un caso se omite si netsplit no admite su kind o algo de su contenido. Código "
       "de salida: 0 si no falló ningún caso, 1 si falló alguno."};
@@ -118,7 +118,7 @@ Command conform_command() {
                     "",
                     {"also list the skipped cases, with the reason",
                      "enumera también los casos omitidos, con el motivo"}}};
-  command.examples = {{"conform tests/data/conformance/sbr-basic.json",
+  command.examples = {{"conform docs/examples/conformance/sbr-basic.json",
                        {"the split brain resolver's cases", "los casos del split brain resolver"}}};
   command.least_words = 1;
   command.most_words = kAnyNumber;

@@ -382,10 +382,11 @@ Command decide_command() {
                      "cambia un ajuste de la estrategia: quorum-size=3, role=core (se puede repetir)"},
                     true}};
   for (const Flag& flag : config_flags()) command.flags.push_back(flag);
-  command.examples = {{"decide --strategy keep-majority tests/data/members/a.json tests/data/members/c.json",
-                       {"one file from each side", "un archivo de cada lado"}},
-                      {"decide --all tests/data/members/a.json",
-                       {"all strategies, from a single file", "todas las estrategias, con un solo archivo"}}};
+  command.examples = {
+      {"decide --strategy keep-majority docs/examples/members/a.json docs/examples/members/c.json",
+       {"one file from each side", "un archivo de cada lado"}},
+      {"decide --all docs/examples/members/a.json",
+       {"all strategies, from a single file", "todas las estrategias, con un solo archivo"}}};
   command.least_words = 1;
   command.most_words = kAnyNumber;
   command.act = decide;

@@ -161,7 +161,7 @@ Command review_command() {
   command.common_flags = {"--nodes",         "--members",  "--system",  "--zones",  "--lease", "--failover",
                           "--longest-pause", "--may-lose", "--details", "--strict", "--out",   "--json"};
   command.examples = {
-      {"review tests/data/night/application.conf --nodes 3",
+      {"review docs/examples/night/application.conf --nodes 3",
        {"check the file of an invented cluster", "revisa el archivo de un clúster inventado"}},
       {"review --nodes 3 --zones 3",
        {"choose a strategy for Akka or Pekko", "elige una estrategia para Akka o Pekko"}},

@@ -229,7 +229,7 @@ Command assign_command() {
         "para pruebas: la misma palabra da las mismas hojas"}},
       kProcessesFlag};
   command.exit = {"0 done, 2 wrong input", "0 hecho, 2 entrada errónea"};
-  command.examples = {{"assign --lessons 1 --students tests/data/class/students.txt -o week-1",
+  command.examples = {{"assign --lessons 1 --students docs/examples/class/students.txt -o week-1",
                        {"lesson 1 of the shipped course", "la lección 1 del curso incluido"}}};
   command.most_words = 1;
   command.act = act_on_assign;

@@ -174,7 +174,7 @@ Command grade_command() {
         "la carpeta de las calificaciones. Por defecto, la de la clave, o CARPETA-marks para una práctica"}},
       kProcessesFlag};
   command.exit = {"0 done, 2 wrong input", "0 hecho, 2 entrada errónea"};
-  command.examples = {{"grade tests/data/class/answers -o marks", {"a small class", "una clase pequeña"}}};
+  command.examples = {{"grade docs/examples/class/answers -o marks", {"a small class", "una clase pequeña"}}};
   command.least_words = command.most_words = 1;
   command.act = act_on_grade;
   return command;

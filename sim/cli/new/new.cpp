@@ -242,8 +242,8 @@ int new_strategy(const std::string& name, const fs::path& root, const Terminal& 
   check_free(root, name, kDeclares);
   write_files(files, terminal);
   if (is_checkout(root))
-    say_next(root, "decide", "--strategy " + name + " tests/data/members/a.json tests/data/members/c.json",
-             terminal);
+    say_next(root, "decide",
+             "--strategy " + name + " docs/examples/members/a.json docs/examples/members/c.json", terminal);
   else say_next(root, "run", "arena/3-2 --set split-brain.strategy=" + name, terminal);
   return exit_code::as_stated;
 }
