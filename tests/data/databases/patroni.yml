@@ -1,0 +1,1 @@
+../../../docs/examples/patroni.yml
