@@ -30,7 +30,7 @@ OTHER_MEANINGS = {
     ("gui/page/embedded_assets.cpp", "service"),  # an icon
     ("gui/page/live_cluster.cpp", "orders"),  # the runs that a search orders
     ("sim/batch/prepare.cpp", "probe.outage"),  # a measure that the results files of 0.2.0 lack
-    ("gui/cluster/incident_lanes.cpp", "singleton"),  # the look of a band in a report
+    ("gui/window/cluster/incident_lanes.cpp", "singleton"),  # the look of a band in a report
 }
 # These places tell two verbs of one effect apart.
 SINGLE_VERBS = {

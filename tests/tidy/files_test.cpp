@@ -23,7 +23,7 @@ constexpr std::size_t kTinyHeader = 40, kTinyPair = 80;
 
 /// Long files that have one job, and that job.
 const std::map<std::string, std::string> kOneJob = {
-    {"gui/main_window.cpp", "assembles the main window"},
+    {"gui/window/main_window/main_window.cpp", "assembles the main window"},
     {"sim/base/node_selection.cpp", "parses a set of nodes"},
     {"sim/check/expectations.cpp", "plans what the judge follows"},
     {"sim/install/headers.txt", "lists the installed headers"},

@@ -11,7 +11,7 @@
 namespace netsplit::gui {
 
 struct ClusterAnswer {
-  /// As gui/cluster/report_widgets.hpp describes it. Null without an answer.
+  /// As gui/window/cluster/report_widgets.hpp describes it. Null without an answer.
   Json page{};
   /// Without an answer: an error, or the question for the number of members. Empty if the task was cancelled.
   std::string message{};

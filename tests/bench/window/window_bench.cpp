@@ -13,11 +13,11 @@
 #include <string>
 #include <vector>
 
-#include "gui/builder/build_view.hpp"
-#include "gui/main_window.hpp"
 #include "gui/model/playback/player.hpp"
-#include "gui/start/shelf_view.hpp"
-#include "gui/start/start_page.hpp"
+#include "gui/window/builder/build_view.hpp"
+#include "gui/window/main_window/main_window.hpp"
+#include "gui/window/start/shelf_view.hpp"
+#include "gui/window/start/start_page.hpp"
 #include "sim/story/story.hpp"
 #include "tests/support/paths.hpp"
 

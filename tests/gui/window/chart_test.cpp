@@ -3,7 +3,7 @@
 #include <QDialog>
 #include <QPushButton>
 
-#include "gui/panes/chart_pane.hpp"
+#include "gui/window/panes/chart_pane.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 

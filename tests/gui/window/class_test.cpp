@@ -8,8 +8,8 @@
 #include <stdexcept>
 #include <string>
 
-#include "gui/panes/map_pane.hpp"
-#include "gui/start/remembered.hpp"
+#include "gui/window/panes/map_pane.hpp"
+#include "gui/window/start/remembered.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/waiting.hpp"

@@ -10,9 +10,9 @@
 #include <cmath>
 #include <utility>
 
-#include "gui/panes/compare_pane.hpp"
-#include "gui/panes/compared_diagrams.hpp"
-#include "gui/sentences.hpp"
+#include "gui/window/panes/compare_pane.hpp"
+#include "gui/window/panes/compared_diagrams.hpp"
+#include "gui/window/sentences.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 

@@ -11,9 +11,9 @@
 
 #include <algorithm>
 
-#include "gui/ask_dialog.hpp"
-#include "gui/course/course_view.hpp"
-#include "gui/question_dialog.hpp"
+#include "gui/window/course/course_view.hpp"
+#include "gui/window/dialogs/ask_dialog.hpp"
+#include "gui/window/dialogs/question_dialog.hpp"
 #include "tests/cli/course/small_course.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"

@@ -5,7 +5,7 @@
 #include <random>
 #include <string>
 
-#include "gui/panes/inspector_pane.hpp"
+#include "gui/window/panes/inspector_pane.hpp"
 #include "sim/run/simulation.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"

@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
-#include "gui/main_window.hpp"
-#include "gui/sentences.hpp"
-#include "gui/step_dialog.hpp"
+#include "gui/window/dialogs/step_dialog.hpp"
+#include "gui/window/main_window/main_window.hpp"
+#include "gui/window/sentences.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 

@@ -1,6 +1,6 @@
 // Words that have to fit into a picture keep their numbers whole.
 
-#include "gui/elided.hpp"
+#include "gui/window/look/elided.hpp"
 
 #include <QFont>
 

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-#include "gui/panes/events_pane.hpp"
+#include "gui/window/panes/events_pane.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 

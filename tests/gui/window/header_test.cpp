@@ -1,14 +1,14 @@
 // The header, and the room that it leaves for the views.
 
-#include "gui/header.hpp"
+#include "gui/window/main_window/header.hpp"
 
 #include <QApplication>
 #include <QMenu>
 
 #include <QTreeWidget>
 
-#include "gui/panes/map_pane.hpp"
-#include "gui/param_chips.hpp"
+#include "gui/window/main_window/param_chips.hpp"
+#include "gui/window/panes/map_pane.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"
 

@@ -7,8 +7,8 @@
 #include <QScrollArea>
 #include <QScrollBar>
 
-#include "gui/header.hpp"
-#include "gui/run_dialog.hpp"
+#include "gui/window/dialogs/run_dialog.hpp"
+#include "gui/window/main_window/header.hpp"
 #include "sim/words/fault_text.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"

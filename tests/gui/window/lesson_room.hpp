@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "gui/lesson/lesson_view.hpp"
-#include "gui/panes/map_pane.hpp"
+#include "gui/window/lesson/lesson_view.hpp"
+#include "gui/window/panes/map_pane.hpp"
 #include "tests/gui/model/scene/flaws.hpp"
 
 namespace netsplit::gui::tests {

@@ -4,9 +4,9 @@
 
 #include <QRegularExpression>
 
-#include "gui/lesson/time_bar.hpp"
 #include "gui/model/catalogue/shelves.hpp"
-#include "gui/panes/story_pane.hpp"
+#include "gui/window/lesson/time_bar.hpp"
+#include "gui/window/panes/story_pane.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/waiting.hpp"

@@ -1,7 +1,7 @@
 // The lesson: what a newcomer begins with, and what a class sees.
 
-#include "gui/lesson/lesson_view.hpp"
-#include "gui/lesson/rival_map.hpp"
+#include "gui/window/lesson/lesson_view.hpp"
+#include "gui/window/lesson/rival_map.hpp"
 
 #include <QLabel>
 #include <QLineEdit>
@@ -10,8 +10,8 @@
 
 #include <algorithm>
 
-#include "gui/panes/map_pane.hpp"
-#include "gui/sentences.hpp"
+#include "gui/window/panes/map_pane.hpp"
+#include "gui/window/sentences.hpp"
 #include "tests/gui/window/open_lesson.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/waiting.hpp"

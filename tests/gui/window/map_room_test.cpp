@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <set>
 
-#include "gui/panes/map_painter.hpp"
+#include "gui/window/panes/map_painter.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 

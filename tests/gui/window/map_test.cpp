@@ -6,7 +6,7 @@
 #include <set>
 
 #include "gui/model/map/cuts.hpp"
-#include "gui/panes/map_pane.hpp"
+#include "gui/window/panes/map_pane.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 

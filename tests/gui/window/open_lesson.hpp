@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <string>
 
-#include "gui/lesson/lesson_view.hpp"
-#include "gui/lesson/time_bar.hpp"
+#include "gui/window/lesson/lesson_view.hpp"
+#include "gui/window/lesson/time_bar.hpp"
 #include "tests/gui/window/window.hpp"
 
 namespace netsplit::gui::tests {

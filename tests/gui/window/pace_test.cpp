@@ -3,7 +3,7 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include "gui/pace_bar.hpp"
+#include "gui/window/main_window/pace_bar.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/waiting.hpp"

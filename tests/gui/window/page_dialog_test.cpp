@@ -6,8 +6,8 @@
 
 #include <filesystem>
 
-#include "gui/page_dialog.hpp"
-#include "gui/sentences.hpp"
+#include "gui/window/dialogs/page_dialog.hpp"
+#include "gui/window/sentences.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <memory>
 
-#include "gui/markup.hpp"
 #include "gui/model/map/reasons.hpp"
+#include "gui/window/look/markup.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"

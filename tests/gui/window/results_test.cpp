@@ -12,10 +12,10 @@
 #include <memory>
 
 #include "gui/model/recording/verdicts.hpp"
-#include "gui/results/advice_matrix.hpp"
-#include "gui/results/result_grid.hpp"
-#include "gui/results/results_window.hpp"
-#include "gui/results/run_rows.hpp"
+#include "gui/window/results/advice_matrix.hpp"
+#include "gui/window/results/result_grid.hpp"
+#include "gui/window/results/results_window.hpp"
+#include "gui/window/results/run_rows.hpp"
 #include "sim/clusters/advice/study_plan.hpp"
 #include "tests/gui/small_batch.hpp"
 #include "tests/gui/window/window.hpp"

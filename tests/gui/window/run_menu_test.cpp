@@ -9,11 +9,11 @@
 #include <QStatusBar>
 #include <QTreeWidget>
 
-#include "gui/ask_dialog.hpp"
 #include "gui/model/edit/action_words.hpp"
-#include "gui/panes/space_time_pane.hpp"
-#include "gui/run_dialog.hpp"
-#include "gui/sentences.hpp"
+#include "gui/window/dialogs/ask_dialog.hpp"
+#include "gui/window/dialogs/run_dialog.hpp"
+#include "gui/window/panes/space_time_pane.hpp"
+#include "gui/window/sentences.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/trace/exports/export.hpp"
 #include "tests/cli/program.hpp"

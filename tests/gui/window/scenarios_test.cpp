@@ -11,7 +11,7 @@
 
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/inspector/inspection.hpp"
-#include "gui/slides.hpp"
+#include "gui/window/dialogs/slides.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/run/simulation.hpp"
 #include "tests/cli/program.hpp"

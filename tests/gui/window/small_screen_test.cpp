@@ -3,10 +3,10 @@
 #include <QDockWidget>
 #include <QTableWidget>
 
-#include "gui/panes/beliefs_pane.hpp"
-#include "gui/panes/compare_pane.hpp"
-#include "gui/panes/compared_diagrams.hpp"
-#include "gui/panes/meters_pane.hpp"
+#include "gui/window/panes/beliefs_pane.hpp"
+#include "gui/window/panes/compare_pane.hpp"
+#include "gui/window/panes/compared_diagrams.hpp"
+#include "gui/window/panes/meters_pane.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 

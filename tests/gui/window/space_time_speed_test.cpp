@@ -4,7 +4,7 @@
 #include <QElapsedTimer>
 #include <QPixmap>
 
-#include "gui/panes/diagram_painter.hpp"
+#include "gui/window/panes/diagram_painter.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"

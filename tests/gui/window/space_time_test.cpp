@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "gui/panes/space_time_pane.hpp"
-#include "gui/panes/space_time_words.hpp"
+#include "gui/window/panes/space_time_pane.hpp"
+#include "gui/window/panes/space_time_words.hpp"
 #include "sim/base/name_marks.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"

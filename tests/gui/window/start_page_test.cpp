@@ -10,12 +10,12 @@
 #include <algorithm>
 
 #include "gui/model/catalogue/shelves.hpp"
-#include "gui/start/remembered.hpp"
-#include "gui/start/scenario_button.hpp"
-#include "gui/start/shelf_view.hpp"
-#include "gui/start/start_page.hpp"
-#include "gui/start/ways_in.hpp"
-#include "gui/style_sheet.hpp"
+#include "gui/window/look/style_sheet.hpp"
+#include "gui/window/start/remembered.hpp"
+#include "gui/window/start/scenario_button.hpp"
+#include "gui/window/start/shelf_view.hpp"
+#include "gui/window/start/start_page.hpp"
+#include "gui/window/start/ways_in.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

@@ -1,6 +1,6 @@
 // The overview strip: scrubbing, faults whose ends are dragged, bookmarks.
 
-#include "gui/panes/strip_pane.hpp"
+#include "gui/window/panes/strip_pane.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 

@@ -4,7 +4,7 @@
 #include <mutex>
 #include <stdexcept>
 
-#include "gui/engine.hpp"
+#include "gui/window/desk/engine.hpp"
 #include "sim/node/protocol.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"

@@ -6,7 +6,7 @@
 #include <QScrollBar>
 #include <QTableWidget>
 
-#include "gui/pane.hpp"
+#include "gui/window/panes/pane.hpp"
 #include "tests/gui/window/window.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/waiting.hpp"

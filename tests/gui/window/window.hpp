@@ -5,7 +5,7 @@
 
 #include <string>
 
-#include "gui/main_window.hpp"
+#include "gui/window/main_window/main_window.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/waiting.hpp"
 
