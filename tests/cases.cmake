@@ -43,7 +43,7 @@ if(NETSPLIT_GUI OR NETSPLIT_CONFIGURATIONS)
 endif()
 
 file(GLOB_RECURSE test_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" "*_test.cpp")
-list(FILTER test_sources EXCLUDE REGEX "^(bench|fuzz|support|tidy|gui/window|gui/replay|compat)/")
+list(FILTER test_sources EXCLUDE REGEX "^(bench|fuzz|support|tidy|gui/window|gui/web/browser|compat)/")
 list(TRANSFORM test_sources REPLACE "[/.].*" "" OUTPUT_VARIABLE folders)
 list(REMOVE_DUPLICATES folders)
 # These include headers that clash with those of their neighbours.
@@ -101,14 +101,14 @@ declare_cases(window slow netsplit_gui_tests "~[sweep]~[.]" ${in_window} PROPERT
 declare_cases(window.scenarios slow netsplit_gui_tests "[sweep]" ${in_window} PROPERTIES COST 50)
 declare_cases(sweep.window sweeps netsplit_gui_tests "[sweep]" ${in_window} ${all_scenarios} COST 100)
 
-# The page of a replay, in a headless Chromium. It needs the browser and its driver, and no Qt.
-set(in_browser FOLDER gui/replay NEEDS chromium chromium-driver fonts-dejavu-core)
+# The pages, in a headless Chromium. It needs the browser and its driver, and no Qt.
+set(in_browser FOLDER gui/web/browser NEEDS chromium chromium-driver fonts-dejavu-core)
 if(NETSPLIT_GUI OR NETSPLIT_CONFIGURATIONS)
-  file(GLOB replay_tests CONFIGURE_DEPENDS "gui/replay/*.cpp")
-  add_executable(netsplit_replay_tests ${replay_tests})
-  target_link_libraries(netsplit_replay_tests PRIVATE netsplit_test_main netsplit_gui_model netsplit_test_support netsplit_paths)
-  compile_quickly(netsplit_replay_tests)
-  unity(replay ${replay_tests})
-  use_units(netsplit_replay_tests)
-  declare_cases(replay slow netsplit_replay_tests "~[.]" ${in_browser} PROPERTIES COST 50)
+  file(GLOB browser_tests CONFIGURE_DEPENDS "gui/web/browser/*.cpp")
+  add_executable(netsplit_browser_tests ${browser_tests})
+  target_link_libraries(netsplit_browser_tests PRIVATE netsplit_test_main netsplit_gui_model netsplit_test_support netsplit_paths)
+  compile_quickly(netsplit_browser_tests)
+  unity(browser ${browser_tests})
+  use_units(netsplit_browser_tests)
+  declare_cases(browser slow netsplit_browser_tests "~[.]" ${in_browser} PROPERTIES COST 50)
 endif()

@@ -69,11 +69,13 @@ declare_test(debian13.dockerfile debian13 FOLDER toolchains NEEDS mmdebstrap deb
 # The simulator of live pages: the same runs, and a page in Chromium that is changed by hand.
 declare_build(web web "emscripten;node-js-yaml" netsplit_engine)
 declare_test(web.golden web FOLDER golden
-             COMMAND node "${PROJECT_SOURCE_DIR}/gui/web/golden.js" "${build_root}/web/gui/web/netsplit_wasm.js" "${golden}" 1)
-declare_cases(web.page web netsplit_replay_tests "[live]" ${in_browser})
-set(live_page FOLDER systems BUILDS netsplit_page COMMAND "${tests}/systems/live_page.sh" $<TARGET_FILE:netsplit_page>)
+             COMMAND node "${tests}/gui/web/browser/golden.js" "${build_root}/web/gui/web/engine/netsplit_wasm.js" "${golden}" 1)
+declare_cases(web.page web netsplit_browser_tests "[live]" ${in_browser})
+set(live_page FOLDER gui/web/browser BUILDS netsplit_page
+    COMMAND "${tests}/gui/web/browser/live_page.sh" $<TARGET_FILE:netsplit_page>)
 declare_test(web.firefox web NEEDS firefox-esr ${live_page} firefox)
-set(app FOLDER systems BUILDS netsplit netsplit_page COMMAND node "${tests}/systems/app.js" $<TARGET_FILE:netsplit>)
+set(app FOLDER gui/web/browser BUILDS netsplit netsplit_page
+    COMMAND node "${tests}/gui/web/browser/app.js" $<TARGET_FILE:netsplit>)
 declare_test(web.app web NEEDS chromium npm mkdocs ${app} chromium)
 declare_test(web.app.firefox web NEEDS firefox-esr npm mkdocs ${app} firefox)
 declare_test(web.webkit web NEEDS webkit2gtk-driver xvfb xauth ${live_page} webkit)

@@ -1,18 +1,36 @@
-# The simulator of live pages: WebAssembly with the JavaScript that starts it, in one script.
-add_executable(netsplit_wasm engine.cpp fmt_library.cpp missing.cpp inline_workers.cpp lab.cpp python_process.cpp
-               "${PROJECT_BINARY_DIR}/generated/embedded_files.cpp")
-target_link_libraries(netsplit_wasm PRIVATE netsplit_gui_model)
-# The stack is as large with every emscripten: the default was 5 MB and is 64 KiB since 3.1.27, which knows both names
-# of the option (https://github.com/emscripten-core/emscripten/pull/18191).
-target_link_options(netsplit_wasm PRIVATE --no-entry -sTOTAL_STACK=5MB -sMODULARIZE=1 -sEXPORT_NAME=Netsplit -sENVIRONMENT=web,worker,node
-  -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=1GB -sEXPORTED_FUNCTIONS=_malloc,_free
-  -sEXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8,FS)
-set(engine "${PROJECT_BINARY_DIR}/netsplit-engine.js")
-set(NETSPLIT_JS_YAML "/usr/share/nodejs/js-yaml/dist/js-yaml.min.js" CACHE FILEPATH "The parser of YAML in a browser")
-set(NETSPLIT_JS_YAML_LICENCE "/usr/share/doc/node-js-yaml/copyright" CACHE FILEPATH "Its licence, which goes with each copy")
-set(here "${CMAKE_CURRENT_SOURCE_DIR}")
-add_custom_command(OUTPUT "${engine}" DEPENDS netsplit_wasm pack.py unpack.js streams.js yaml_events.js python.js worker.js VERBATIM
-  COMMAND python3 "${here}/pack.py" $<TARGET_FILE:netsplit_wasm> "${engine}"
-          "${NETSPLIT_JS_YAML_LICENCE}" "${NETSPLIT_JS_YAML}" "${here}/unpack.js" "${here}/streams.js"
-          "${here}/yaml_events.js" "${here}/python.js" "${here}/worker.js")
-add_custom_target(netsplit_engine DEPENDS "${engine}")
+# Everything that a browser shows:
+#   assets/   the markup, styles and scripts, with one folder for each page
+#   pages/    writes the page of a run, and fills the assets with data
+#   sites/    writes the pages of a course, of the labs and of the application
+#   live/     answers the questions of a page that runs the simulator itself
+#   engine/   the simulator as WebAssembly, and the worker that runs it
+#   program/  netsplit-page, which is the command `page`
+
+include(assets/pages.cmake)
+
+file(GLOB page_sources CONFIGURE_DEPENDS "live/*.cpp" "pages/*.cpp")
+add_gui_part(run_pages SOURCES ${page_sources})
+target_sources(netsplit_gui_run_pages PRIVATE "${embedded_pages}")
+if(EMSCRIPTEN)
+  add_subdirectory(engine)
+  return()
+endif()
+file(GLOB site_sources CONFIGURE_DEPENDS "sites/*.cpp")
+add_gui_part(sites RARELY_RUNS SOURCES ${site_sources})
+
+# Writes pages. A program of its own, as the window is: the others need nothing of what it draws.
+add_library(netsplit_page_cli OBJECT program/page_program.cpp program/site_files.cpp)
+target_link_libraries(netsplit_page_cli PUBLIC netsplit_gui_model PRIVATE CLI11::CLI11)
+target_compile_options(netsplit_page_cli PRIVATE ${least_optimised})
+use_precompiled(simulation netsplit_page_cli)
+objects_of(drawing_objects gui_drawing gui_run_pages)
+objects_of(page_objects page_cli cli_shell cli_page)
+add_executable(netsplit_page ${netsplit_optimised_objects} ${drawing_objects} ${page_objects})
+target_link_libraries(netsplit_page PRIVATE netsplit_gui_model)
+set_target_properties(netsplit_page PROPERTIES OUTPUT_NAME netsplit-page RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+
+# The same without what it simulates, as netsplit_main is the program.
+add_library(netsplit_page_main STATIC ${page_objects})
+set_target_properties(netsplit_page_main PROPERTIES LINKER_LANGUAGE CXX)
+target_link_libraries(netsplit_page_main PUBLIC netsplit_gui_model)
+add_library(netsplit::netsplit_page_main ALIAS netsplit_page_main)

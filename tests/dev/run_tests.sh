@@ -83,8 +83,9 @@ folder_of() {
   local path=${1#"$here/"} known candidate
   known=$(cut -f 3 "$test_dir/tests.tsv" | sed '/^$/d' | sort -u)
   path=${path#./} && path=${path#tests/} && path=${path#sim/} && path=${path%/}
+  [[ ${path#gui/} != replay ]] || path=browser  # The manuals of earlier releases use this name.
   while true; do
-    for candidate in "$path" "gui/$path"; do grep -xF -- "$candidate" <<<"$known" && return; done
+    for candidate in "$path" "gui/$path" "gui/web/$path"; do grep -xF -- "$candidate" <<<"$known" && return; done
     [[ $path == */* && (-e $here/tests/$path || -e $here/sim/$path || -e $here/$path) ]] || break
     path=${path%/*}
   done

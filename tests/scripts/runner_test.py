@@ -26,7 +26,7 @@ endfunction()
 small(net quick FOLDER net)
 small(story quick FOLDER story)
 small(story.slow slow FOLDER story)
-small(replay slow FOLDER gui/replay)
+small(browser slow FOLDER gui/web/browser)
 foreach(group sanitizers sweeps web compilers debian13 packages tools)
   small(${group} ${group})
 endforeach()
@@ -92,7 +92,8 @@ class RunnerTest(unittest.TestCase):
     def test_a_folder_selects_its_lowest_tier(self):
         self.expect("tests/story/ --lang es", ["story"])
         self.expect("story --slow", ["story.slow"])
-        self.expect("-j 1 sim/net replay", ["net", "replay"])
+        self.expect("-j 1 sim/net browser", ["net", "browser"])
+        self.expect("replay", ["browser"])
 
     def test_a_name_selects_groups_only_if_nothing_else_matches(self):
         self.expect("-R ^s", ["story", "story.slow"])
@@ -120,7 +121,7 @@ class RunnerTest(unittest.TestCase):
             self.assertIn(hint, self.output)
 
     def test_all_repeats_only_what_has_not_passed_with_these_sources(self):
-        everything = GROUPS | {"net", "story", "story.slow", "replay"}
+        everything = GROUPS | {"net", "story", "story.slow", "browser"}
         self.write("web.code", "1")
         self.write("tools.code", "77")
         self.expect("--all", everything, code=8)
@@ -134,13 +135,13 @@ class RunnerTest(unittest.TestCase):
         self.expect("--all", everything)
 
     def test_a_page_of_the_manual_cancels_only_the_tests_that_read_it(self):
-        self.expect("--all", GROUPS | {"net", "story", "story.slow", "replay"})
+        self.expect("--all", GROUPS | {"net", "story", "story.slow", "browser"})
         self.write("docs/guides/hunt.md", "")
         self.write("sim/protocols/raft/README.md", "")
-        self.expect("--all", ["net", "story", "story.slow", "replay"])
+        self.expect("--all", ["net", "story", "story.slow", "browser"])
         self.write("docs/docker.md", "")
         self.write("tests/net/new_test.txt", "")
-        self.expect("--all", GROUPS - {"sanitizers"} | {"net", "story", "story.slow", "replay"})
+        self.expect("--all", GROUPS - {"sanitizers"} | {"net", "story", "story.slow", "browser"})
 
     def test_another_clone_with_the_same_files_finds_the_records(self):
         self.expect("--all web", ["web"])
@@ -170,7 +171,7 @@ class RunnerTest(unittest.TestCase):
         self.assertRegex(self.output, r"\nquick +- +not run")
         first, *steps = re.findall(r"^step test ?(.*)", (SOURCES / ".ci/run").read_text(), re.MULTILINE)
         self.assertEqual(first, "tidy")
-        for step, tests in zip(steps, (["golden", "first", "second"], ["net", "story"], ["story.slow", "replay"]), strict=True):
+        for step, tests in zip(steps, (["golden", "first", "second"], ["net", "story"], ["story.slow", "browser"]), strict=True):
             self.expect(step, tests)
         self.expect("--all", GROUPS)
         self.expect("", ["net", "story", "first", "second"])

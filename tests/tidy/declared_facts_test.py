@@ -27,8 +27,8 @@ OTHER_MEANINGS = {
     ("sim/check/histories/register.cpp", "register"),
     ("gui/model/badges/state_badge_reads.cpp", "register"),
     ("gui/model/scene/card.cpp", "service"),  # a noun for a node
-    ("gui/page/embedded_assets.cpp", "service"),  # an icon
-    ("gui/page/live_cluster.cpp", "orders"),  # the runs that a search orders
+    ("gui/web/pages/embedded_assets.cpp", "service"),  # an icon
+    ("gui/web/live/live_cluster.cpp", "orders"),  # the runs that a search orders
     ("sim/batch/prepare.cpp", "probe.outage"),  # a measure that the results files of 0.2.0 lack
     ("gui/window/cluster/incident_lanes.cpp", "singleton"),  # the look of a band in a report
 }
@@ -101,7 +101,7 @@ class Sources(unittest.TestCase):
 
     def test_small_jobs_have_one_place(self):
         for pattern, homes in {
-            r"from_chars|std::sto[dil]": {"sim/base/parse_number.hpp", "gui/web/older_libcxx.hpp"},
+            r"from_chars|std::sto[dil]": {"sim/base/parse_number.hpp", "gui/web/engine/older_libcxx.hpp"},
             r"<svg xmlns|<text ": {"sim/base/svg.cpp"},
             r"\b(set_loaded|load)_programs\(": {
                 f"sim/{stem}.{kind}pp" for stem in ("node/loaded_programs", "programs/load") for kind in "ch"

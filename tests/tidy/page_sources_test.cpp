@@ -1,5 +1,5 @@
-// Live pages are built of a part of the sources (sim/CMakeLists.txt), by a compiler that not every build has:
-// none of them may need what is left out.
+// Live pages are built of a part of the sources (gui/web/engine/sources.cmake), by a compiler that not every
+// build has: none of them may need what is left out.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -21,7 +21,7 @@ namespace {
 namespace fs = std::filesystem;
 using namespace netsplit::tests;
 
-/// gui/web replaces these. Of sim/batch, the linker drops all that needs a results file.
+/// gui/web/engine replaces these. Of sim/batch, the linker drops all that needs a results file.
 bool is_replaced(const std::string& header) {
   return header == "sim/net/graphml.hpp" || header == "sim/clusters/logs/unpack.hpp" ||
          header == "sim/programs/child_process.hpp" || header == "sim/run/process/workers.hpp" ||
@@ -50,7 +50,7 @@ TEST_CASE("what a page is built of includes nothing that is left out of it") {
   const std::set<std::string> sources = sources_of_pages();
   REQUIRE(sources.size() > 100);
   std::vector<std::string> found;
-  for (const SourceFile& file : files_in({"sim/", "gui/model/", "gui/page/"}, {".hpp", ".cpp"})) {
+  for (const SourceFile& file : files_in({"sim/", "gui/"}, {".hpp", ".cpp"})) {
     const std::string source = file.path.substr(0, file.path.size() - 4) + ".cpp";
     if (sources.count(source) == 0) continue;
     const auto lines = lines_of(file.text);
@@ -68,10 +68,10 @@ TEST_CASE("what a page is built of includes nothing that is left out of it") {
 
 TEST_CASE("pages use only those algorithms of std::ranges that Debian 12's emscripten is given") {
   const std::set<std::string> sources = sources_of_pages();
-  const std::string given = files_in({"gui/web/older_libcxx"}, {".hpp"}).at(0).text;
+  const std::string given = files_in({"gui/web/engine/older_libcxx"}, {".hpp"}).at(0).text;
   constexpr std::string_view kRanges = "std::ranges::";
   std::vector<std::string> found;
-  for (const SourceFile& file : files_in({"sim/", "gui/model/", "gui/page/"}, {".hpp", ".cpp"})) {
+  for (const SourceFile& file : files_in({"sim/", "gui/"}, {".hpp", ".cpp"})) {
     const std::string source = file.path.substr(0, file.path.size() - 4) + ".cpp";
     if (!sources.contains(source) && !file.path.starts_with("sim/protocols/")) continue;
     for (auto use = file.text.find(kRanges); use != std::string::npos;
@@ -82,7 +82,7 @@ TEST_CASE("pages use only those algorithms of std::ranges that Debian 12's emscr
         found.push_back(file.path + ": " + name);
     }
   }
-  INFO(fmt::format("{}\nAdd them to gui/web/older_libcxx.hpp.", fmt::join(found, "\n")));
+  INFO(fmt::format("{}\nAdd them to gui/web/engine/older_libcxx.hpp.", fmt::join(found, "\n")));
   CHECK(found.empty());
 }
 

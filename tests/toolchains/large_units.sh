@@ -11,6 +11,6 @@ rm -f -- "$build/CMakeCache.txt"
 cmake -S "$sources" -B "$build" --preset clang -DCMAKE_CXX_COMPILER="$compiler" -DNETSPLIT_GUI=ON -DNETSPLIT_PRECOMPILE=OFF \
   -DNETSPLIT_WARNINGS=OFF >"$build/build.log" 2>&1 || { cat -- "$build/build.log"; exit 1; }
 cd -- "$build"
-ninja -t commands netsplit netsplit_page netsplit_gui | sed -n "s/ -MD .* -c / ${flag:+$flag }-fsyntax-only -Qunused-arguments -c /p" | grep -E '/Unity/| -c .*/(sim|gui/web)/[a-z_/]*[.]cpp' >units
+ninja -t commands netsplit netsplit_page netsplit_gui | sed -n "s/ -MD .* -c / ${flag:+$flag }-fsyntax-only -Qunused-arguments -c /p" | grep -E '/Unity/| -c .*/(sim|gui/web/program)/[a-z_/]*[.]cpp' >units
 xargs -a units -P "$(nproc)" -d '\n' -n 1 sh -c
 echo "$(wc -l <units) units compile with $("$compiler" --version | head -n 1) $flag"

@@ -67,7 +67,7 @@ struct Lesson {
   std::size_t growth_by(SimTime t) const;
 };
 
-/// The kind of event in a line. Pages have the same numbers (gui/page/assets/story.js).
+/// The kind of event in a line. Pages have the same numbers (gui/web/assets/run/story.js).
 enum class Tone : std::uint8_t { mark, trouble, relief, deed };
 Tone tone_of(const Lesson::Line& line, const Blueprint& blueprint);
 

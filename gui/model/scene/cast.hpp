@@ -46,7 +46,7 @@ struct Card {
 };
 
 /// A message `on_line` is a dot, because its line has its name. The legend names the others. Pages have these
-/// numbers (gui/page/assets/scene.js).
+/// numbers (gui/web/assets/run/scene.js).
 enum class MessageUse : std::uint8_t { hidden, routine, shown, on_line };
 
 /// A call is in use for this long after its last message.

@@ -6,7 +6,7 @@
 #include <exception>
 #include <utility>
 
-#include "gui/page/replay.hpp"
+#include "gui/web/pages/replay.hpp"
 #include "sim/base/pace.hpp"
 #include "sim/run/process/crash_handler.hpp"
 

@@ -9,8 +9,8 @@
 #include <optional>
 
 #include "gui/model/edit/setup.hpp"
-#include "gui/page/embedded_assets.hpp"
-#include "gui/page/replay.hpp"
+#include "gui/web/pages/embedded_assets.hpp"
+#include "gui/web/pages/replay.hpp"
 #include "gui/window/dialogs/page_dialog.hpp"
 #include "gui/window/dialogs/slides.hpp"
 #include "gui/window/main_window/main_window.hpp"

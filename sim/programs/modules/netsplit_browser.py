@@ -11,7 +11,7 @@ from typing import Any
 
 
 class Process:
-    """Stands in for a child process. gui/web/python_process.cpp calls it."""
+    """Stands in for a child process. gui/web/engine/python_process.cpp calls it."""
 
     def __init__(self, command: str) -> None:
         for name in "netsplit", "netsplit_check", "netsplit_values":

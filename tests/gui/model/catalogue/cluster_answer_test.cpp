@@ -4,7 +4,7 @@
 
 #include <regex>
 
-#include "gui/page/live_cluster.hpp"
+#include "gui/web/live/live_cluster.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
 

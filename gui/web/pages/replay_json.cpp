@@ -1,0 +1,93 @@
+#include "gui/web/pages/replay_json.hpp"
+
+#include <fmt/format.h>
+
+namespace netsplit::gui {
+
+std::int64_t microseconds(SimTime t) { return t == kForever ? -1 : t.time_since_epoch().count() / 1000; }
+
+void ReplayJson::comma() {
+  if (text_.empty()) return;
+  const char last = text_.back();
+  if (last != '{' && last != '[' && last != ':') text_ += ',';
+}
+
+ReplayJson& ReplayJson::open(char bracket) {
+  comma();
+  text_ += bracket;
+  return *this;
+}
+
+ReplayJson& ReplayJson::close(char bracket) {
+  text_ += bracket;
+  return *this;
+}
+
+ReplayJson& ReplayJson::key(std::string_view name) {
+  comma();
+  quote(name);
+  text_ += ':';
+  return *this;
+}
+
+ReplayJson& ReplayJson::number(std::int64_t value) {
+  comma();
+  text_ += fmt::format_int(value).c_str();
+  return *this;
+}
+
+ReplayJson& ReplayJson::value(std::string_view json) {
+  comma();
+  text_ += json;
+  return *this;
+}
+
+ReplayJson& ReplayJson::text(std::string_view value) {
+  comma();
+  quote(value);
+  return *this;
+}
+
+ReplayJson& ReplayJson::text(const UserText& value) {
+  if (words_ == nullptr) return literal(value);
+  open('[');
+  for (const Language language : {Language::english, Language::spanish})
+    text(with_display_words(value.in(language), *words_, language));
+  return close(']');
+}
+
+ReplayJson& ReplayJson::literal(const UserText& value) {
+  return open('[').text(value.in(Language::english)).text(value.in(Language::spanish)).close(']');
+}
+
+void ReplayJson::quote(std::string_view value) {
+  text_ += '"';
+  for (std::size_t i = 0; i < value.size(); ++i) {
+    const auto c = static_cast<unsigned char>(value[i]);
+    // U+2028 and U+2029 end a line of a script: E2 80 A8 and E2 80 A9.
+    const bool ends_line = value.substr(i, 3) == "\xe2\x80\xa8" || value.substr(i, 3) == "\xe2\x80\xa9";
+    if (ends_line) {
+      text_ += value[i + 2] == '\xa8' ? "\\u2028" : "\\u2029";
+      i += 2;
+    } else if (c < 0x20 || c == '"' || c == '\\' || c == '<' || c == '>' || c == '&' || c == 0x7f) {
+      text_ += fmt::format("\\u{:04x}", static_cast<unsigned>(c));
+    } else {
+      text_ += value[i];
+    }
+  }
+  text_ += '"';
+}
+
+std::uint32_t JsonPieces::number_of(std::string json) {
+  return numbers_.try_emplace(std::move(json), static_cast<std::uint32_t>(numbers_.size())).first->second;
+}
+
+void JsonPieces::write(ReplayJson& out) const {
+  std::vector<std::string_view> in_order(numbers_.size());
+  for (const auto& [json, number] : numbers_) in_order[number] = json;
+  out.open('[');
+  for (const std::string_view json : in_order) out.value(json);
+  out.close(']');
+}
+
+}  // namespace netsplit::gui

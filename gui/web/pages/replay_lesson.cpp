@@ -1,0 +1,170 @@
+// The lesson in the data of a page: what happened and why, what was not as it should be, where to stop, and
+// the questions that are asked there, with what the page needs to judge an answer by itself.
+
+#include <algorithm>
+#include <cmath>
+#include <variant>
+
+#include "gui/model/playback/quiz.hpp"
+#include "gui/model/playback/quiz_words.hpp"
+#include "gui/web/pages/replay_page.hpp"
+#include "sim/base/quantity.hpp"
+#include "sim/course/words.hpp"
+#include "sim/report/numbers/numbers.hpp"
+#include "sim/report/typed_answer.hpp"
+#include "sim/words/words.hpp"
+
+namespace netsplit::gui {
+namespace {
+
+void write_lines(const Lesson& lesson, ReplayJson& out) {
+  out.key("happened").open('[');
+  for (const Lesson::Line& line : lesson.lines) {
+    out.open('[').time(line.time).number(static_cast<int>(tone_of(line, *lesson.blueprint)));
+    out.text(line.says).text(line.because).open('[');
+    for (const auto& before : line.so_far)
+      out.open('[').time(before.until).text(before.says).text(before.because).close(']');
+    out.close(']').close(']');
+  }
+  out.close(']');
+}
+
+void write_conditions(const Lesson& lesson, ReplayJson& out) {
+  out.key("conditions").open('[');
+  for (const Lesson::Condition& condition : lesson.conditions) {
+    out.open('[').text(condition.name).text(condition.says).open('[');
+    for (const auto& [begin, end] : condition.spans) out.time(begin).time(end);
+    out.close(']').close(']');
+  }
+  out.close(']');
+}
+
+void write_table(const ShownTable& shown, ReplayJson& out) {
+  out.open('[').text(both(shown.title)).open('[');
+  for (const ShownTable::Column& column : shown.columns)
+    out.open('[').text(both(column.name)).number(column.is_number ? 1 : 0).close(']');
+  out.close(']').open('[');
+  for (const std::vector<UserText>& row : shown.rows) {
+    out.open('[');
+    for (const UserText& cell : row) out.text(cell);
+    out.close(']');
+  }
+  out.close(']').open('[');
+  for (const UserText& note : shown.notes) out.text(note);
+  out.close(']').close(']');
+}
+
+/// What may be chosen; nothing where a number is typed.
+void write_offers(const Question& question, const Blueprint& blueprint, ReplayJson& out) {
+  out.key("offers").open('[');
+  if (const auto* options = std::get_if<std::vector<Question::Option>>(&question.answer)) {
+    for (const Question::Option& option : *options) out.text(option.says);
+  } else if (std::holds_alternative<Question::Node>(question.answer)) {
+    const auto& names = blueprint.scenario.node_names;
+    for (std::size_t n = 0; n < std::min(names.size(), quiz_words::most_nodes); ++n)
+      out.text(UserText{names[n], names[n]});
+  }
+  out.close(']');
+}
+
+/// From where to where a typed number is right, and how much each unit is, in the unit of the truth.
+void write_range(const Value& value, const Question::Number& number, ReplayJson& out) {
+  const auto truth = static_cast<double>(value.number);
+  // As is_right() has it; whole numbers are given, so that the half that it adds is none here.
+  const double off = std::floor(std::abs(truth) * number.within.value + 0.5);
+  out.key("least").number(static_cast<std::int64_t>(truth - off));
+  out.key("most").number(static_cast<std::int64_t>(truth + off));
+  out.key("unit").text(std::string(course::words::bare_unit(value.unit)));
+  out.key("units").open('{');
+  for (const auto& [word, factor] : answer_units(value.unit)) out.key(word).number(factor);
+  out.close('}');
+}
+
+/// Each id is a pair: the one to store, and the derived one.
+void write_ids(const Question& question, ReplayJson& out) {
+  const auto write = [&out](const QuestionId& id) {
+    out.open('[').text(id.text()).text(id.derived).close(']');
+  };
+  out.key("id");
+  write(question.id);
+  out.key("offerIds").open('[');
+  if (const auto* options = std::get_if<std::vector<Question::Option>>(&question.answer))
+    for (const Question::Option& option : *options) write(option.id);
+  out.close(']');
+}
+
+void write_question(const Replay& replay, const Bookmark& bookmark, ReplayJson& out) {
+  const Question& question = *bookmark.question;
+  const Blueprint& blueprint = *replay.blueprint;
+  out.open('{').key("asks").text(question.text);
+  write_ids(question, out);
+  write_offers(question, blueprint, out);
+  const KnownAnswer* answer = answer_to(bookmark, *replay.lesson.blueprint, replay.lesson.answers);
+  if (answer != nullptr && answer->right.empty()) out.key("trouble").text(answer->trouble);
+  if (answer != nullptr && !answer->right.empty()) {
+    out.key("right").text(answer->right);
+    out.key("shown").time(shown_at(question, *answer, kStart + bookmark.at));
+    if (answer->option) out.key("offer").number(static_cast<std::int64_t>(*answer->option));
+    else if (answer->node != kNobody) out.key("offer").number(std::int64_t{answer->node.value});
+    else if (answer->value) write_range(*answer->value, std::get<Question::Number>(question.answer), out);
+  }
+  out.close('}');
+}
+
+void write_result(const Lesson& lesson, ReplayJson& out) {
+  const RunResult& result = lesson.result;
+  out.key("result").open('{').key("lead").text(result.lead).key("rest").text(result.rest);
+  out.key("isBad").number(result.is_bad ? 1 : 0).key("hasReason").number(result.has_reason() ? 1 : 0);
+  out.key("warning").text(warning_line(&lesson));
+  out.key("isExpectation").number(result.expectation ? 1 : 0);
+  if (lesson.numbers && lesson.numbers->total.not_ok > 0)
+    write_track(builder::requests_track(*lesson.numbers), out.key("requests"));
+  out.close('}');
+}
+
+}  // namespace
+
+void write_track(const builder::Track& track, ReplayJson& out) {
+  out.open('{').key("name").text(track.title).key("bars").open('[');
+  for (const builder::Track::Bar& bar : track.bars) {
+    out.open('{')
+        .key("begin")
+        .time(bar.period.begin)
+        .key("end")
+        .time(bar.period.end)
+        .key("says")
+        .text(bar.says);
+    out.key("tone").text(bar.tone == Paint::none ? "none" : kPaints[static_cast<std::size_t>(bar.tone)].name);
+    out.key("step").number(static_cast<std::int32_t>(bar.step.value)).close('}');
+  }
+  out.close(']').close('}');
+}
+
+void write_lesson(const Replay& replay, ReplayJson& out) {
+  write_lines(replay.lesson, out);
+  write_conditions(replay.lesson, out);
+  // A page that stops early must not show what comes later.
+  if (replay.options.until.value_or(kForever) >= replay.blueprint->end()) write_result(replay.lesson, out);
+  out.key("stops").open('[');
+  for (std::size_t b = 0; b < replay.bookmarks.size(); ++b) {
+    const Bookmark& bookmark = replay.bookmarks[b];
+    out.open('{')
+        .key("at")
+        .time(kStart + bookmark.at)
+        .key("says")
+        .text(bookmark.says)
+        .key("tables")
+        .open('[');
+    for (const std::vector<ShownTable>& beside : replay.shown[b].tables)
+      for (const ShownTable& shown : beside) write_table(shown, out);
+    out.close(']');
+    if (bookmark.question) {
+      out.key("question");
+      write_question(replay, bookmark, out);
+    }
+    out.close('}');
+  }
+  out.close(']');
+}
+
+}  // namespace netsplit::gui

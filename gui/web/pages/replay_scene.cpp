@@ -1,0 +1,193 @@
+#include "gui/web/pages/replay_scene.hpp"
+#include "sim/words/words.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <string>
+
+namespace netsplit::gui {
+namespace {
+
+/// The usual room for the picture on a laptop and on a phone. A page scales the scene that fits better.
+constexpr scenes::Room kWidePage{{900, 500}}, kNarrowPage{{386, 394}};
+
+/// Pages have lengths in tenths of a unit.
+void write_tenths(std::initializer_list<double> lengths, ReplayJson& out) {
+  for (const double length : lengths) out.number(std::llround(10 * length));
+}
+
+void write_scene_path(const scenes::Path& path, ReplayJson& out) {
+  for (const Point& p : path) write_tenths({p.x, p.y}, out);
+}
+
+/// `opened_by`: the shape shows only while the card of that node is open.
+std::string shape_json(const scenes::Shape& shape, NodeId opened_by = kNobody, bool stays_bright = true) {
+  constexpr std::int32_t kOfAllNodes = -2;
+  using Kind = scenes::Shape::Kind;
+  ReplayJson out;
+  const auto number = [&](auto... values) { (out.number(static_cast<std::int64_t>(values)), ...); };
+  out.open('[');
+  number(shape.kind, shape.depth, static_cast<std::int32_t>(opened_by.value),
+         stays_bright ? kOfAllNodes : static_cast<std::int32_t>(shape.node.value), shape.ink);
+  write_tenths({shape.box.x, shape.box.y, shape.box.width, shape.box.height}, out);
+  if (shape.kind == Kind::text) {
+    number(shape.lettering.is_bold, shape.lettering.align, shape.lettering.is_struck);
+  } else if (shape.kind == Kind::icon) {
+    number(shape.icon);
+  } else {
+    number(shape.fill, shape.stroke);
+    write_tenths({shape.line_width, shape.radius}, out);
+    write_scene_path(shape.points, out);
+  }
+  return out.close(']').take();
+}
+
+/// Both languages, and then their red parts if there are any.
+std::string text_json(const UserText& text, const UserText& stressed) {
+  ReplayJson out;
+  out.open('[').text(text.in(Language::english)).text(text.in(Language::spanish));
+  if (!stressed.empty()) out.text(stressed.en).text(stressed.es);
+  return out.close(']').take();
+}
+
+std::string stage_json(const scenes::Stage& stage, const scenes::Cast& cast) {
+  ReplayJson out;
+  out.open('{').key("size").open('[');
+  write_tenths({stage.arrangement.whole.width, stage.arrangement.whole.height}, out);
+  out.close(']').key("cards").open('[');
+  for (const scenes::Box& box : stage.arrangement.placed.cards)
+    write_tenths({box.x, box.y, box.width, box.height}, out);
+  out.close(']').key("routes").open('[');
+  for (const scenes::Call& call : cast.calls) {
+    if (!stage.has_route(call.caller, call.callee)) continue;
+    const scenes::Path route =
+        stage.message_route(cast.cards[call.caller].node(), cast.cards[call.callee].node(), cast);
+    out.open('[')
+        .number(static_cast<std::int64_t>(call.caller))
+        .number(static_cast<std::int64_t>(call.callee));
+    write_scene_path(route, out.number(std::llround(1000 * stage.wall_share(route))));
+    out.close(']');
+  }
+  return out.close(']').close('}').take();
+}
+
+template <class Numbers>
+void write_numbers(const Numbers& numbers, ReplayJson& out) {
+  out.open('[');
+  for (const auto number : numbers) out.number(static_cast<std::int32_t>(number));
+  out.close(']');
+}
+
+}  // namespace
+
+ReplayScenes::ReplayScenes(const Recording& recording, const std::vector<Flight>& flights) {
+  for (const scenes::Room& room : {kWidePage, kNarrowPage})
+    if (auto scene = scenes::Scene::of(recording, room))
+      films_.push_back({std::move(*scene), room == kNarrowPage});
+  for (const Flight& flight : flights)
+    if (!films_.empty())
+      message_uses_ += fmt::to_string(static_cast<int>(films_.front().scene.cast().use_of(flight)));
+}
+
+void ReplayScenes::take(SimTime t, const Moment& moment) {
+  for (Film& film : films_) take(film, moment);
+  if (films_.empty()) return;
+  times_.push_back(t);
+  const scenes::Caption caption = films_.front().scene.caption(moment);
+  captions_.push_back(texts_.number_of(text_json(caption.says, caption.stressed)));
+}
+
+void ReplayScenes::take(Film& film, const Moment& moment) {
+  const scenes::Stage& stage = film.scene.stage_at(moment);
+  if (!film.stage_numbers.contains(stage.division))
+    film.stage_numbers[stage.division] = film.stages.number_of(stage_json(stage, film.scene.cast()));
+  film.stage_of.push_back(film.stage_numbers[stage.division]);
+  std::vector<std::int64_t> now(film.changes.size(), -1);
+  const auto add = [&](const scenes::Shapes& shapes, NodeId opened_by) {
+    for (const scenes::Shape& shape : shapes) {
+      const std::uint32_t number =
+          film.shapes.number_of(shape_json(shape, opened_by, film.scene.stays_bright(shape)));
+      if (number == now.size()) now.emplace_back();
+      now[number] = texts_.number_of(text_json(shape.text, shape.stressed));
+      if (shape.kind == scenes::Shape::Kind::icon) icons_.insert(shape.icon);
+    }
+  };
+  add(film.scene.shapes(moment), kNobody);
+  for (const scenes::Card& card : film.scene.cast().cards)
+    if (film.scene.cast().cards.size() <= scenes::kMostCards)
+      add(film.scene.opened(card.node(), moment), card.node());
+  film.changes.resize(now.size());
+  for (std::size_t i = 0; i < now.size(); ++i)
+    if (std::vector<std::int64_t>& changes = film.changes[i]; changes.empty() || changes.back() != now[i])
+      changes.insert(changes.end(), {std::ssize(times_), now[i]});
+}
+
+void ReplayScenes::write(ReplayJson& out) const {
+  std::set<Icon> icons = icons_;
+  out.key("scenes").open('{').key("films").open('[');
+  for (const Film& film : films_) {
+    out.open('{')
+        .key("narrow")
+        .number(film.is_narrow ? 1 : 0)
+        .key("end")
+        .time(film.scene.cast().blueprint->end());
+    write_numbers(film.scene.cast().card_of, out.key("cardOf"));
+    write_numbers(film.stage_of, out.key("stageOf"));
+    film.stages.write(out.key("stages"));
+    film.shapes.write(out.key("shapes"));
+    out.key("changes").open('[');
+    for (const auto& changes : film.changes) write_numbers(changes, out);
+    out.close(']').key("legend").open('[');
+    for (const scenes::LegendEntry& entry : film.scene.legend()) {
+      out.open('[').text(entry.words);
+      for (const scenes::Shape& shape : entry.sign) {
+        out.value(shape_json(shape));
+        icons.insert(shape.icon);
+      }
+      out.close(']');
+    }
+    out.close(']').close('}');
+  }
+  out.close(']').key("times").open('[');
+  for (const SimTime t : times_) out.time(t);
+  out.close(']').key("paints").open('[');
+  for (const PaintColours& paint : kPaints) out.text(paint.name);
+  out.close(']').key("icons").open('{');
+  for (const Icon icon : icons)
+    out.key(fmt::to_string(static_cast<int>(icon)))
+        .open('[')
+        .text(paths_of(icon).outline)
+        .text(paths_of(icon).filled)
+        .close(']');
+  texts_.write(out.close('}').key("texts"));
+  out.key("messageUses").text(message_uses_);
+  write_numbers(captions_, out.key("captions"));
+  out.close('}');
+}
+
+void ReplayBadges::take(SimTime t, const Moment& moment) {
+  const std::vector<StateBadge>& badges = moment.state_badges;
+  if (badges.empty()) return;
+  const DisplayWords& words = moment.blueprint->scenario.words;
+  changes_.resize(badges.size());
+  for (std::size_t n = 0; n < badges.size(); ++n) {
+    const std::uint32_t content = contents_.number_of(
+        ReplayJson(words).text(badge_sentence(badges[n], moment.has_lasting_marks)).take());
+    if (changes_[n].empty() || changes_[n].back().second != content) changes_[n].emplace_back(t, content);
+  }
+}
+
+void ReplayBadges::write(ReplayJson& out) const {
+  contents_.write(out.key("badgeContents"));
+  out.key("badgeChanges").open('[');
+  for (const auto& changes : changes_) {
+    out.open('[');
+    for (const auto& [t, content] : changes) out.time(t).number(content);
+    out.close(']');
+  }
+  out.close(']');
+}
+
+}  // namespace netsplit::gui

@@ -1,0 +1,65 @@
+#pragma once
+// The scenes of a page over time: a wide one and a narrow one. A shape is written once, with the moments at
+// which it appears, changes its text or disappears.
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+#include "gui/model/scene/scene.hpp"
+#include "gui/web/pages/replay_json.hpp"
+
+namespace netsplit::gui {
+
+class ReplayScenes {
+ public:
+  ReplayScenes() = default;
+  /// `flights` are those of the page.
+  ReplayScenes(const Recording& recording, const std::vector<Flight>& flights);
+
+  /// Records the pictures that apply from `t` on. Requires ascending times.
+  void take(SimTime t, const Moment& moment);
+  /// Writes the member that gui/web/assets/run/scene.js reads.
+  void write(ReplayJson& out) const;
+
+ private:
+  struct Film {
+    scenes::Scene scene;
+    bool is_narrow = false;
+    /// Shapes without their texts.
+    JsonPieces shapes{}, stages{};
+    /// By shape: pairs of a frame and a text. The text -1 hides the shape.
+    std::vector<std::vector<std::int64_t>> changes{};
+    std::map<scenes::Division, std::uint32_t> stage_numbers{};
+    /// By frame.
+    std::vector<std::uint32_t> stage_of{};
+  };
+  void take(Film& film, const Moment& moment);
+
+  std::vector<Film> films_;
+  JsonPieces texts_;
+  std::set<Icon> icons_;
+  std::vector<SimTime> times_;
+  /// By frame: a position among the texts.
+  std::vector<std::uint32_t> captions_;
+  /// By flight: its MessageUse, as a digit.
+  std::string message_uses_;
+};
+
+/// The badges of a page's nodes over time, for a screen reader and for a tool tip.
+class ReplayBadges {
+ public:
+  /// Records the badges that apply from `t` on. Requires ascending times.
+  void take(SimTime t, const Moment& moment);
+  /// Writes the members that gui/web/assets/run/badges.js reads.
+  void write(ReplayJson& out) const;
+
+ private:
+  JsonPieces contents_;
+  /// By node: each time at which its badge changes, with the new content.
+  std::vector<std::vector<std::pair<SimTime, std::uint32_t>>> changes_;
+};
+
+}  // namespace netsplit::gui

@@ -1,0 +1,81 @@
+#include "gui/web/program/site_files.hpp"
+
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <fstream>
+#include <iterator>
+
+#include "sim/base/invariant.hpp"
+#include "sim/base/say.hpp"
+#include "sim/cli/shell/output_paths.hpp"
+#include "sim/trace/output_file.hpp"
+
+namespace netsplit::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr Text kUnreadable{"this file cannot be read", "no se puede leer este archivo"};
+constexpr Text kFolderNotMade{"this folder cannot be created: {}", "no se puede crear esta carpeta: {}"};
+
+}  // namespace
+
+std::string read_whole(const std::string& path) {
+  std::ifstream in(path, std::ios::binary);
+  if (!in || fs::is_directory(path)) throw BadInput(path, say(kUnreadable));
+  return {std::istreambuf_iterator<char>(in), {}};
+}
+
+void make_folder(const fs::path& folder) {
+  std::error_code error;
+  fs::create_directories(folder, error);
+  if (error) throw BadInput(folder.string(), say(kFolderNotMade, error.message()));
+}
+
+gui::NamedTexts pyodide_files() {
+  constexpr Text kNoPyodide{
+      "this needs Pyodide. Run `npm install pyodide@0.29.3`, and set NETSPLIT_PYODIDE to node_modules/pyodide",
+      "hace falta Pyodide. Ejecute `npm install pyodide@0.29.3` y ponga node_modules/pyodide en NETSPLIT_PYODIDE"};
+  const char* const folder = std::getenv("NETSPLIT_PYODIDE");
+  gui::NamedTexts files;
+  // package.json names the licence and the address of the sources.
+  for (const std::string name : {"pyodide.js", "pyodide.asm.js", "pyodide.asm.wasm", "pyodide-lock.json",
+                                 "python_stdlib.zip", "package.json"}) {
+    if (std::error_code none; folder == nullptr || !fs::is_regular_file(fs::path(folder) / name, none))
+      throw BadInput("--python", say(kNoPyodide));
+    files["pyodide/" + name] = read_whole((fs::path(folder) / name).string());
+  }
+  return files;
+}
+
+fs::path built_manual() {
+  constexpr Text kNoManual{
+      "this needs the built manual. In netsplit's sources, run `docs/site/build.py FOLDER`, and set NETSPLIT_MANUAL to that folder",
+      "hace falta el manual generado. En las fuentes de netsplit, ejecute `docs/site/build.py CARPETA` y ponga esa carpeta en NETSPLIT_MANUAL"};
+  const char* const folder = std::getenv("NETSPLIT_MANUAL");
+  if (std::error_code none; folder == nullptr || !fs::exists(fs::path(folder) / "search/sections.js", none))
+    throw BadInput("--manual", say(kNoManual));
+  return folder;
+}
+
+void add_manual(const fs::path& manual, const fs::path& folder, bool has_labs) {
+  for (const auto& entry : fs::recursive_directory_iterator(manual)) {
+    if (entry.is_directory()) continue;
+    const fs::path copy = folder / "manual" / fs::relative(entry.path(), manual);
+    make_folder(copy.parent_path());
+    write_file(copy.string(), read_whole(entry.path().string()));
+  }
+  std::vector<fs::path> pages{kStartFile, "scenarios.html", "run.html", "course/index.html"};
+  if (has_labs) pages.emplace_back("labs.html");
+  for (const fs::path& name : pages) {
+    std::string page = read_whole((folder / name).string());
+    const std::size_t end = page.find("</header>");
+    INVARIANT(end != std::string::npos, "each main page has a header");
+    page.insert(end, fmt::format(R"(<a id="manual" href="{}manual/index.html" target="_blank">Manual</a>)",
+                                 name.has_parent_path() ? "../" : ""));
+    write_file((folder / name).string(), page);
+  }
+}
+
+}  // namespace netsplit::cli

@@ -1,0 +1,26 @@
+#pragma once
+// Reads the files that other tools have built for a site, and copies them. All functions throw BadInput.
+
+#include <filesystem>
+#include <string>
+
+#include "gui/web/sites/app_site.hpp"
+
+namespace netsplit::cli {
+
+inline constexpr const char* kStartFile = "index.html";
+
+std::string read_whole(const std::string& path);
+
+void make_folder(const std::filesystem::path& folder);
+
+/// Reads the files that a site needs from Pyodide's npm package.
+gui::NamedTexts pyodide_files();
+
+/// Returns the site that docs/site/build.py has written.
+std::filesystem::path built_manual();
+
+/// Copies the manual into a written application, and links it in the headers of the main pages.
+void add_manual(const std::filesystem::path& manual, const std::filesystem::path& folder, bool has_labs);
+
+}  // namespace netsplit::cli
