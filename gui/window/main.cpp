@@ -12,7 +12,7 @@
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/edit/read_draft.hpp"
 #include "gui/model/playback/time_text.hpp"
-#include "gui/web/pages/replay.hpp"
+#include "gui/web/pages/run_page.hpp"
 #include "gui/window/cluster/cluster_view.hpp"
 #include "gui/window/dialogs/slides.hpp"
 #include "gui/window/main_window/main_window.hpp"

@@ -54,14 +54,14 @@ set(page_functions "")
 embed_text(base_style shared/base.css)
 
 # The page of a run, with its tabs Watch, Build and Compare.
-embed_text(replay_markup run/replay.html)
-embed_text(replay_style run/replay.css run/build.css run/screens.css)
+embed_text(replay_markup run/run_page.html)
+embed_text(replay_style run/run_page.css run/build.css run/screens.css)
 embed_script(replay_script
   run/data shared/elements shared/files shared/answer_file shared/engine_script shared/unpacking shared/links
   shared/canvas run/symbols run/message_kinds run/scene run/map run/badges run/lanes run/time_bar run/quiz run/answers
   run/kept_answers run/question run/story run/lists run/legends run/screen_reader run/simulator run/live run/address run/tools
   run/setup run/why shared/progress run/lesson_page run/build run/form run/handles run/study run/outcome shared/editor run/source
-  run/tabs shared/markup run/results run/chart run/pictures run/replay)
+  run/tabs shared/markup run/results run/chart run/pictures run/run_page)
 
 # The list of the scenarios in a folder.
 embed_text(course_markup course/course.html)

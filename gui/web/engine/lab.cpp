@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "gui/web/pages/replay_page.hpp"
+#include "gui/web/pages/run_page_data.hpp"
 #include "sim/labs/attempt.hpp"
 #include "sim/programs/load.hpp"
 

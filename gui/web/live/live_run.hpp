@@ -15,7 +15,7 @@
 #include "gui/model/playback/explain.hpp"
 #include "gui/model/playback/player.hpp"
 #include "gui/model/playback/run_comparison.hpp"
-#include "gui/web/pages/replay.hpp"
+#include "gui/web/pages/run_page.hpp"
 
 namespace netsplit::gui {
 

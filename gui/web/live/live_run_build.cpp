@@ -14,7 +14,7 @@
 #include "gui/web/live/live_question.hpp"
 #include "gui/web/live/live_study.hpp"
 #include "gui/web/pages/embedded_assets.hpp"
-#include "gui/web/pages/replay_page.hpp"
+#include "gui/web/pages/run_page_data.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/study_plan.hpp"
 #include "sim/scenario/verbs.hpp"

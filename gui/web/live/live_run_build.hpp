@@ -5,7 +5,7 @@
 #include <string>
 
 #include "gui/model/playback/lesson.hpp"
-#include "gui/web/pages/replay_json.hpp"
+#include "gui/web/pages/page_json.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::gui {

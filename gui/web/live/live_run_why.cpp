@@ -6,7 +6,7 @@
 #include "gui/model/slides/scene_slides.hpp"
 #include "gui/web/live/live_question.hpp"
 #include "gui/web/live/live_run.hpp"
-#include "gui/web/pages/replay_page.hpp"
+#include "gui/web/pages/run_page_data.hpp"
 #include "sim/explain/remedies.hpp"
 #include "sim/words/words.hpp"
 

@@ -6,7 +6,7 @@
 
 #include "gui/model/builder/compared_settings.hpp"
 #include "gui/web/live/live_question.hpp"
-#include "gui/web/pages/replay_page.hpp"
+#include "gui/web/pages/run_page_data.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/batch/values.hpp"
 

@@ -5,7 +5,7 @@
 
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/playback/time_text.hpp"
-#include "gui/web/pages/replay.hpp"
+#include "gui/web/pages/run_page.hpp"
 #include "sim/base/characters.hpp"
 #include "sim/base/say.hpp"
 #include "sim/cli/shell/command.hpp"

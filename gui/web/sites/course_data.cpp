@@ -8,7 +8,7 @@
 #include <utility>
 #include <variant>
 
-#include "gui/web/pages/replay_json.hpp"
+#include "gui/web/pages/page_json.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/display_names.hpp"
 #include "sim/course/markup.hpp"

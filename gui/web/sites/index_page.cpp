@@ -10,7 +10,7 @@
 
 #include "gui/model/catalogue/shelves.hpp"
 #include "gui/web/pages/embedded_assets.hpp"
-#include "gui/web/pages/replay_json.hpp"
+#include "gui/web/pages/page_json.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::gui {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "gui/model/catalogue/start_list.hpp"
-#include "gui/web/pages/replay_json.hpp"
+#include "gui/web/pages/page_json.hpp"
 #include "sim/base/text.hpp"
 
 namespace netsplit::gui {

@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "gui/web/pages/embedded_assets.hpp"
-#include "gui/web/pages/replay_json.hpp"
+#include "gui/web/pages/page_json.hpp"
 #include "gui/web/sites/app_site.hpp"
 #include "sim/course/csv.hpp"
 #include "sim/course/markup.hpp"

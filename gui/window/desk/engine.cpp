@@ -6,7 +6,7 @@
 #include <exception>
 #include <utility>
 
-#include "gui/web/pages/replay.hpp"
+#include "gui/web/pages/run_page.hpp"
 #include "sim/base/pace.hpp"
 #include "sim/run/process/crash_handler.hpp"
 

@@ -10,7 +10,7 @@
 
 #include "gui/model/edit/setup.hpp"
 #include "gui/web/pages/embedded_assets.hpp"
-#include "gui/web/pages/replay.hpp"
+#include "gui/web/pages/run_page.hpp"
 #include "gui/window/dialogs/page_dialog.hpp"
 #include "gui/window/dialogs/slides.hpp"
 #include "gui/window/main_window/main_window.hpp"

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "gui/model/edit/draft.hpp"
-#include "gui/web/pages/replay.hpp"
-#include "gui/web/pages/replay_json.hpp"
+#include "gui/web/pages/page_json.hpp"
+#include "gui/web/pages/run_page.hpp"
 #include "sim/trace/output_file.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

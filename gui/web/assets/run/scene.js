@@ -1,4 +1,4 @@
-// Paints the shapes that gui/model/scene has laid out, as gui/web/pages/replay_scene.cpp writes them. Lengths are in tenths of a unit.
+// Paints the shapes that gui/model/scene has laid out, as gui/web/pages/run_page_scene.cpp writes them. Lengths are in tenths of a unit.
 const BOX_SHAPE = 0, TEXT_SHAPE = 1, ICON_SHAPE = 2, CURVE_SHAPE = 4, CARD_DEPTH = 2;
 const MOST_LEGEND_ENTRIES = 6;
 const ROUTINE_MESSAGE = "1", MESSAGE_ON_LINE = "3";

@@ -2,7 +2,7 @@
 
 #include "gui/model/playback/quiz.hpp"
 
-#include "gui/web/pages/replay.hpp"
+#include "gui/web/pages/run_page.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"

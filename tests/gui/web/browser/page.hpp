@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "gui/web/pages/replay.hpp"
+#include "gui/web/pages/run_page.hpp"
 #include "sim/scenario/json.hpp"
 #include "tests/gui/web/browser/browser.hpp"
 

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "gui/model/builder/tracks.hpp"
-#include "gui/web/pages/replay.hpp"
-#include "gui/web/pages/replay_json.hpp"
+#include "gui/web/pages/page_json.hpp"
+#include "gui/web/pages/run_page.hpp"
 
 namespace netsplit::gui {
 

@@ -7,7 +7,7 @@
 
 #include "gui/model/playback/quiz.hpp"
 #include "gui/model/playback/quiz_words.hpp"
-#include "gui/web/pages/replay_page.hpp"
+#include "gui/web/pages/run_page_data.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/course/words.hpp"
 #include "sim/report/numbers/numbers.hpp"

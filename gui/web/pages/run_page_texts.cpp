@@ -6,7 +6,7 @@
 #include "gui/model/playback/long_run_words.hpp"
 #include "gui/model/playback/quiz_words.hpp"
 #include "gui/model/scene/scene.hpp"
-#include "gui/web/pages/replay_page.hpp"
+#include "gui/web/pages/run_page_data.hpp"
 #include "sim/course/words.hpp"
 #include "sim/sequence/sequence.hpp"
 

@@ -1,4 +1,4 @@
-#include "gui/web/pages/replay_scene.hpp"
+#include "gui/web/pages/run_page_scene.hpp"
 #include "sim/words/words.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-#include "gui/web/pages/replay_sides.hpp"
+#include "gui/web/pages/run_page_sides.hpp"
 
 #include <algorithm>
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "gui/web/pages/replay_json.hpp"
+#include "gui/web/pages/page_json.hpp"
 
 #include <fmt/format.h>
 

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "gui/model/scene/scene.hpp"
-#include "gui/web/pages/replay_json.hpp"
+#include "gui/web/pages/page_json.hpp"
 
 namespace netsplit::gui {
 

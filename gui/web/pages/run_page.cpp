@@ -1,4 +1,4 @@
-#include "gui/web/pages/replay.hpp"
+#include "gui/web/pages/run_page.hpp"
 
 #include <algorithm>
 #include <utility>
