@@ -88,10 +88,10 @@ void write_page(const Options& options) {
   const auto blueprint = draft.blueprint(problems);
   if (!blueprint) throw BadInput(problems);
   if (options.at) check_at(*options.at, blueprint->end());
-  ReplayOptions replay;
-  replay.language = options.language;
-  replay.at = options.at;
-  write_replay(options.html, blueprint, replay);
+  RunPageOptions run_page;
+  run_page.language = options.language;
+  run_page.at = options.at;
+  write_run_page(options.html, blueprint, run_page);
 }
 
 int draw(const Options& options, Desk& desk, MainWindow& window) {

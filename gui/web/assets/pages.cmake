@@ -54,9 +54,9 @@ set(page_functions "")
 embed_text(base_style shared/base.css)
 
 # The page of a run, with its tabs Watch, Build and Compare.
-embed_text(replay_markup run/run_page.html)
-embed_text(replay_style run/run_page.css run/build.css run/screens.css)
-embed_script(replay_script
+embed_text(run_page_markup run/run_page.html)
+embed_text(run_page_style run/run_page.css run/build.css run/screens.css)
+embed_script(run_page_script
   run/data shared/elements shared/files shared/answer_file shared/engine_script shared/unpacking shared/links
   shared/canvas run/symbols run/message_kinds run/scene run/map run/badges run/lanes run/time_bar run/quiz run/answers
   run/kept_answers run/question run/story run/lists run/legends run/screen_reader run/simulator run/live run/address run/tools

@@ -23,7 +23,7 @@ void post_failing_run(const std::string& scenario, const Json& commands) try {
   const auto blueprint = draft.blueprint(problems);
   if (!blueprint) throw BadInput(std::move(problems));
   gui::Player player(blueprint);
-  post_to_page(("{\"run\":" + gui::to_page_data(gui::make_replay(player, {})) + "}").c_str());
+  post_to_page(("{\"run\":" + gui::to_page_data(gui::make_run_page(player, {})) + "}").c_str());
 } catch (const std::exception&) {
   post_to_page(R"({"run": null})");
 }

@@ -56,7 +56,7 @@ std::string command_of(const AskedScenario& asked, bool is_unsaved) {
 }
 
 std::string setup_answer(const AskedScenario& asked) {
-  ReplayJson out(asked.blueprint->scenario.words);
+  PageJson out(asked.blueprint->scenario.words);
   const Setup setup = setup_of(asked.set, *asked.set_blueprint);
   out.open('{').key("seed").text(fmt::format("{}", setup.seed)).key("variant").text(setup.variant);
   out.key("variants").open('[');
@@ -78,7 +78,7 @@ std::string setup_answer(const AskedScenario& asked) {
 
 /// What became different, and since when: [[name, before, now, better], …]. Expectations that one of the runs
 /// did not reach are only counted.
-void write_difference(const Outcome& now, const Outcome& before, ReplayJson& out) {
+void write_difference(const Outcome& now, const Outcome& before, PageJson& out) {
   const auto first = first_difference(*now.recording, *before.recording);
   const std::vector<Delta> en = deltas(now, before, Language::english),
                            es = deltas(now, before, Language::spanish);
@@ -112,7 +112,7 @@ double seconds_after_first_look(Player& player) {
 }
 
 std::string complaint(std::string_view kind, const UserText& text) {
-  return ReplayJson().open('{').key(kind).text(text).close('}').take();
+  return PageJson().open('{').key(kind).text(text).close('}').take();
 }
 
 }  // namespace
@@ -123,9 +123,9 @@ std::string LiveRun::answer(std::string_view question) {
     const auto asked = read_json(question, "question", problems);
     const std::string what = asked ? text_in(*asked, "ask") : std::string();
     if (what == "run") return run(*asked);
-    if (what == "why" && replay_) return why(*asked);
-    if (what == "picture" && replay_) return picture(*asked);
-    if (what == "rival" && replay_) return rival(*asked);
+    if (what == "why" && run_page_) return why(*asked);
+    if (what == "picture" && run_page_) return picture(*asked);
+    if (what == "rival" && run_page_) return rival(*asked);
     if (what == "setup") return setup_answer(scenario_in(*asked));
     if (what == "save") return save(*asked);
     if (what == "fingerprint") return fingerprint(*asked);
@@ -149,7 +149,7 @@ std::string LiveRun::answer(std::string_view question) {
     const auto in = [&](Language language) {
       return is_of_fields ? reasons_text(error.problems(), language) : error.problems().to_text(language);
     };
-    ReplayJson out;
+    PageJson out;
     out.open('{').key("problems").text(UserText{in(Language::english), in(Language::spanish)});
     if (const auto first = std::ranges::find(all, Severity::error, &Problem::severity);
         first != all.end() && !is_of_fields)
@@ -157,7 +157,7 @@ std::string LiveRun::answer(std::string_view question) {
     return out.close('}').take();
   } catch (const std::bad_alloc&) {
     player_.reset();
-    replay_.reset();
+    run_page_.reset();
     explainer_.reset();
     result_explainer_.reset();
     outcome_.reset();
@@ -173,11 +173,11 @@ std::string LiveRun::run(const Json& question) {
   if (is_true_in(question, "asks")) {
     const double seconds = seconds_after_first_look(*player);
     if (takes_minutes(seconds))
-      return ReplayJson().open('{').key("takes").number(static_cast<std::int64_t>(seconds)).close('}').take();
+      return PageJson().open('{').key("takes").number(static_cast<std::int64_t>(seconds)).close('}').take();
   }
   explainer_.reset();
   result_explainer_.reset();
-  replay_.reset();
+  run_page_.reset();
   draft_ = asked.draft;
   player_ = std::move(player);
   const auto tell = [&](double share) {
@@ -187,19 +187,19 @@ std::string LiveRun::run(const Json& question) {
     tell(share_of(player_->simulation()) * kShareOfRun);
     return true;
   });
-  ReplayOptions options;
+  RunPageOptions options;
   options.language = text_in(question, "language") == "es" ? Language::spanish : Language::english;
   options.command = command_of(asked, is_true_in(question, "unsaved"));
   options.alternatives = alternative_params(asked.set, *asked.set_blueprint);
   options.steps_by_hand =
       asked.blueprint->scenario.timeline.size() - asked.set_blueprint->scenario.timeline.size();
   if (question.find("at") != nullptr) options.at = time_in(question);
-  replay_ = make_replay(*player_, std::move(options),
-                        [&](double share) { tell(kShareOfRun + share * (1 - kShareOfRun)); });
+  run_page_ = make_run_page(*player_, std::move(options),
+                            [&](double share) { tell(kShareOfRun + share * (1 - kShareOfRun)); });
   std::optional<Outcome> before = std::exchange(outcome_, outcome_of(*player_));
-  ReplayJson out(asked.blueprint->scenario.words);
-  out.open('{').key("run").value(to_page_data(*replay_)).key("setup").value(setup_answer(asked));
-  write_timeline(draft_.settled_tree(), player_->recording(), replay_->lesson, out.key("timeline"));
+  PageJson out(asked.blueprint->scenario.words);
+  out.open('{').key("run").value(to_page_data(*run_page_)).key("setup").value(setup_answer(asked));
+  write_timeline(draft_.settled_tree(), player_->recording(), run_page_->lesson, out.key("timeline"));
   if (is_true_in(question, "links")) out.key("linked").text(to_pretty_json(asked.set.tree()));
   // Two different systems have nothing to compare.
   if (before && before->recording->blueprint->scenario.name == asked.blueprint->scenario.name)
@@ -212,7 +212,7 @@ std::string LiveRun::rival(const Json& question) const {
       scenario_in(Json(question).add("file", draft_.path()).add("text", draft_.text_for(draft_.path())))
           .blueprint,
       kPageLimits);
-  return ReplayJson().open('{').key("run").value(to_page_data(make_replay(player, {}))).close('}').take();
+  return PageJson().open('{').key("run").value(to_page_data(make_run_page(player, {}))).close('}').take();
 }
 
 std::string LiveRun::save(const Json& question) const {
@@ -220,7 +220,7 @@ std::string LiveRun::save(const Json& question) const {
   if (player_ && is_true_in(question, "dropsOutdated"))
     asked.draft.edit([&](Json& tree) { builder::drop_outdated(tree, player_->recording()); });
   const std::string name = name_by_hand(asked.draft.path());
-  return ReplayJson()
+  return PageJson()
       .open('{')
       .key("name")
       .text(name)
@@ -234,7 +234,7 @@ std::string LiveRun::fingerprint(const Json& question) const {
   const AskedScenario asked = scenario_in(question);
   Simulation simulation(asked.blueprint);
   simulation.run();
-  ReplayJson out;
+  PageJson out;
   out.open('{').key("fingerprint").text(fmt::format("{:016x}", simulation.fingerprint()));
   out.key("events").number(static_cast<std::int64_t>(simulation.counters().events));
   return out.key("hash").text(fmt::format("{:016x}", asked.blueprint->scenario.hash)).close('}').take();

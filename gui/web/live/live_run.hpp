@@ -73,7 +73,7 @@ class LiveRun {
   Progress progress_;
   std::shared_ptr<LiveCluster> cluster_;
   std::unique_ptr<Player> player_;
-  std::optional<Replay> replay_;
+  std::optional<RunPage> run_page_;
   std::optional<Outcome> outcome_;
   /// Made when somebody asks why.
   std::unique_ptr<Explainer> explainer_;

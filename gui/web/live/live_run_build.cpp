@@ -85,7 +85,7 @@ std::string text_and_start(const Draft& draft, const EditRemarks& remarks = {},
   const SimTime at = remarks.has_drawn ? built->steps.back().at
                      : faults.empty()  ? kStart
                                        : built->steps[faults.front().index()].at;
-  ReplayJson out;
+  PageJson out;
   out.open('{').key("text").text(draft.text_for(draft.path())).key("at").time(at);
   out.key("notice").text(
       joined(remarks.notice, " ",
@@ -147,7 +147,7 @@ EditRemarks build_on_page(const Json& question, const std::shared_ptr<const Blue
 
 }  // namespace
 
-void write_build_form(const Blueprint& blueprint, ReplayJson& out) {
+void write_build_form(const Blueprint& blueprint, PageJson& out) {
   out.open('{').key("recipes").open('[');
   for (const builder::Recipe& recipe : builder::starting_points()) {
     out.open('[').text(recipe.name).literal(say(recipe.title)).text(icon_class(recipe.icon));
@@ -165,7 +165,7 @@ void write_build_form(const Blueprint& blueprint, ReplayJson& out) {
   out.close(']').key("grain").time(kStart + builder::grain_of(blueprint)).close('}');
 }
 
-void write_timeline(const Json& tree, const Recording& run, const Lesson& lesson, ReplayJson& out) {
+void write_timeline(const Json& tree, const Recording& run, const Lesson& lesson, PageJson& out) {
   out.open('{').key("steps").open('[');
   for (const builder::Track& track : builder::step_tracks(*run.blueprint, &run)) write_track(track, out);
   out.close(']').key("effects").open('[');
@@ -192,7 +192,7 @@ std::string lengths_answer(const Json& question) {
   if (builder::has_free_length(step, blueprint))
     spans = builder::endings_by_length(asked.draft.settled_tree(), blueprint, step,
                                        blueprint.steps[step.index()].at, [] { return true; });
-  ReplayJson out(blueprint.scenario.words);
+  PageJson out(blueprint.scenario.words);
   write_track(endings_track(spans), out);
   return out.take();
 }
@@ -215,7 +215,7 @@ std::string form_answer(const Json& question) {
   // By FormRow::Kind.
   constexpr std::string_view kKinds[] = {"heading", "note",  "text",   "count",  "list",
                                          "menu",    "check", "button", "section"};
-  ReplayJson out;
+  PageJson out;
   out.open('{').key("rows").open('[');
   for (const builder::FormRow& row : asked_form(question, asked.draft.settled_tree(), asked.blueprint)) {
     out.open('{').key("kind").text(kKinds[static_cast<std::size_t>(row.kind)]).key("id").text(row.id);
@@ -232,7 +232,7 @@ std::string form_answer(const Json& question) {
 std::string endings_answer(const Json& question) {
   const AskedScenario asked = scenario_in(question);
   const auto& blueprint = asked.blueprint;
-  ReplayJson out(blueprint->scenario.words);
+  PageJson out(blueprint->scenario.words);
   const Json tree = asked.draft.settled_tree();
   const auto rows = builder::every_alternative(tree, blueprint, [] { return true; });
   out.open('{');

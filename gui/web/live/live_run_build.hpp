@@ -11,9 +11,9 @@
 namespace netsplit::gui {
 
 /// Writes {"recipes", "tools", "verbs", "grain"}.
-void write_build_form(const Blueprint& blueprint, ReplayJson& out);
+void write_build_form(const Blueprint& blueprint, PageJson& out);
 /// Writes the tracks {"steps", "effects"}, and the first {"warning"}.
-void write_timeline(const Json& tree, const Recording& run, const Lesson& lesson, ReplayJson& out);
+void write_timeline(const Json& tree, const Recording& run, const Lesson& lesson, PageJson& out);
 
 /// Takes the "open" sections, the "chosen" nodes and the playhead, "at". Answers with {"rows"}.
 std::string form_answer(const Json& question);

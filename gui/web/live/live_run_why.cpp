@@ -21,7 +21,7 @@ WhySubject subject_in(const Json& question, const Lesson& lesson) {
 
 /// A way is [from, to, whether its message arrives, the message's name].
 void write_answer_step(const AnswerStep& step, const Recording& recording, const Lesson& lesson,
-                       ReplayJson& out) {
+                       PageJson& out) {
   const Reasons reasons(recording, step);
   out.open('{').key("at").time(step.time).key("says").text(step_words(step, &lesson)).key("nodes").open('[');
   for (std::uint32_t node = 0; node < recording.blueprint->scenario.node_count(); ++node)
@@ -38,7 +38,7 @@ void write_answer_step(const AnswerStep& step, const Recording& recording, const
 }
 
 /// "lines" has the positions of the lines that the remedy's own box replaces.
-void write_remedy(const Remedy& remedy, const UserText& says, const Explanation& answer, ReplayJson& out) {
+void write_remedy(const Remedy& remedy, const UserText& says, const Explanation& answer, PageJson& out) {
   out.open('{')
       .key("says")
       .text(says)
@@ -56,15 +56,15 @@ void write_remedy(const Remedy& remedy, const UserText& says, const Explanation&
 }  // namespace
 
 Explainer& LiveRun::explainer() {
-  if (!explainer_) explainer_ = lesson_explainer(replay_->blueprint);
+  if (!explainer_) explainer_ = lesson_explainer(run_page_->blueprint);
   play_despite_failure(*explainer_);
   return *explainer_;
 }
 
 builder::ResultExplainer& LiveRun::result_explainer() {
-  if (!replay_->lesson.result.has_reason()) throw std::invalid_argument("this result has no reason");
+  if (!run_page_->lesson.result.has_reason()) throw std::invalid_argument("this result has no reason");
   if (!result_explainer_)
-    result_explainer_.emplace(replay_->lesson.result, draft_.settled_tree(), replay_->blueprint);
+    result_explainer_.emplace(run_page_->lesson.result, draft_.settled_tree(), run_page_->blueprint);
   return *result_explainer_;
 }
 
@@ -75,12 +75,12 @@ std::string LiveRun::why(const Json& question) {
     result_explainer().work(goes_on);
     answer = result_explainer().explain();
   } else {
-    const WhySubject subject = subject_in(question, replay_->lesson);
+    const WhySubject subject = subject_in(question, run_page_->lesson);
     if (is_true_in(question, "tries"))
       explainer().work(subject, [&](const WorkProgress&) { return goes_on(); });
     answer = explainer().explain(subject);
   }
-  ReplayJson out(replay_->blueprint->scenario.words);
+  PageJson out(run_page_->blueprint->scenario.words);
   out.open('{').key("lines").open('[');
   for (const ExplanationLine& line : answer.lines) {
     out.open('[').text(std::string(name_of(line.kind))).text(line.when).text(line.text);
@@ -89,7 +89,7 @@ std::string LiveRun::why(const Json& question) {
   }
   out.close(']').key("steps").open('[');
   for (const AnswerStep& step : answer.steps)
-    write_answer_step(step, player_->recording(), replay_->lesson, out);
+    write_answer_step(step, player_->recording(), run_page_->lesson, out);
   // Pages of earlier versions may load this engine. They read two lists of sentences.
   out.close(']').key("otherwise").open('[').close(']').key("because").open('[');
   for (const ExplanationLine& line : answer.lines)
@@ -110,12 +110,12 @@ sequence::Sequence LiveRun::diagram(const Json& question) {
   sequence::Focus focus;
   if (is_of_result) {
     focus = sequence::focus_of(run, run.explain(result_explainer().subject()));
-    focus.title = replay_->blueprint->scenario.called();
-    if (!focus.violation.empty()) focus.violation = replay_->lesson.result.lead;
+    focus.title = run_page_->blueprint->scenario.called();
+    if (!focus.violation.empty()) focus.violation = run_page_->lesson.result.lead;
   } else if (question.find("line") != nullptr || question.find("expected") != nullptr) {
-    focus = sequence::focus_of(run, run.explain(subject_in(question, replay_->lesson)));
+    focus = sequence::focus_of(run, run.explain(subject_in(question, run_page_->lesson)));
   } else {
-    focus = sequence::usual_focus(run, replay_->expected.size());
+    focus = sequence::usual_focus(run, run_page_->expected.size());
   }
   return sequence_of(run.simulation().shared_blueprint(),
                      narrowed(focus, {text_in(question, "period"), text_in(question, "nodes")},
@@ -124,16 +124,16 @@ sequence::Sequence LiveRun::diagram(const Json& question) {
 
 std::string LiveRun::picture(const Json& question) {
   const std::string kind = text_in(question, "kind");
-  ReplayJson out;
+  PageJson out;
   if (kind == "diagram") {
     write_diagram(diagram(question), out);
   } else if (kind == "scene") {
     // The page's playhead includes all events of its microsecond.
-    write_slides(scene_slide(*player_, std::min(time_in(question) + Duration{999}, replay_->until)), out);
+    write_slides(scene_slide(*player_, std::min(time_in(question) + Duration{999}, run_page_->until)), out);
   } else {
     const Language language = text_in(question, "language") == "es" ? Language::spanish : Language::english;
-    write_picture(both(animated_svg(*player_, replay_->lesson, language)),
-                  replay_->blueprint->scenario.called(), out);
+    write_picture(both(animated_svg(*player_, run_page_->lesson, language)),
+                  run_page_->blueprint->scenario.called(), out);
   }
   return out.take();
 }

@@ -21,7 +21,7 @@ builder::Field setting_in(const Json& question, const Json& tree,
 
 std::string settings_answer(const Json& question) {
   const AskedScenario asked = scenario_in(question);
-  ReplayJson out;
+  PageJson out;
   out.open('{').key("settings").open('[');
   for (const auto& [group, field, values, is_main] :
        builder::compared_settings(asked.draft.settled_tree(), asked.blueprint)) {
@@ -46,7 +46,7 @@ std::string study_answer(const Json& question, std::optional<builder::SeedStudy>
                   parse_number<std::size_t>(text_in(question, "seeds")).value_or(0));
   }
   study->work(for_one_slice());
-  ReplayJson out;
+  PageJson out;
   out.open('{').key("done").number(static_cast<std::int64_t>(study->done()));
   out.key("total").number(static_cast<std::int64_t>(study->total())).key("values").open('[');
   for (const std::string& value : study->values()) out.text(value);

@@ -10,14 +10,14 @@
 namespace netsplit::gui {
 
 // The markup contains placeholders such as {{title}}.
-std::string_view replay_markup();
+std::string_view run_page_markup();
 std::string_view course_markup();
 std::string_view syllabus_markup();
 std::string_view base_style();
-std::string_view replay_style();
+std::string_view run_page_style();
 std::string_view course_style();
 std::string_view syllabus_style();
-std::string_view replay_script();
+std::string_view run_page_script();
 std::string_view course_script();
 std::string_view syllabus_script();
 std::string_view app_markup();

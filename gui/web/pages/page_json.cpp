@@ -6,49 +6,49 @@ namespace netsplit::gui {
 
 std::int64_t microseconds(SimTime t) { return t == kForever ? -1 : t.time_since_epoch().count() / 1000; }
 
-void ReplayJson::comma() {
+void PageJson::comma() {
   if (text_.empty()) return;
   const char last = text_.back();
   if (last != '{' && last != '[' && last != ':') text_ += ',';
 }
 
-ReplayJson& ReplayJson::open(char bracket) {
+PageJson& PageJson::open(char bracket) {
   comma();
   text_ += bracket;
   return *this;
 }
 
-ReplayJson& ReplayJson::close(char bracket) {
+PageJson& PageJson::close(char bracket) {
   text_ += bracket;
   return *this;
 }
 
-ReplayJson& ReplayJson::key(std::string_view name) {
+PageJson& PageJson::key(std::string_view name) {
   comma();
   quote(name);
   text_ += ':';
   return *this;
 }
 
-ReplayJson& ReplayJson::number(std::int64_t value) {
+PageJson& PageJson::number(std::int64_t value) {
   comma();
   text_ += fmt::format_int(value).c_str();
   return *this;
 }
 
-ReplayJson& ReplayJson::value(std::string_view json) {
+PageJson& PageJson::value(std::string_view json) {
   comma();
   text_ += json;
   return *this;
 }
 
-ReplayJson& ReplayJson::text(std::string_view value) {
+PageJson& PageJson::text(std::string_view value) {
   comma();
   quote(value);
   return *this;
 }
 
-ReplayJson& ReplayJson::text(const UserText& value) {
+PageJson& PageJson::text(const UserText& value) {
   if (words_ == nullptr) return literal(value);
   open('[');
   for (const Language language : {Language::english, Language::spanish})
@@ -56,11 +56,11 @@ ReplayJson& ReplayJson::text(const UserText& value) {
   return close(']');
 }
 
-ReplayJson& ReplayJson::literal(const UserText& value) {
+PageJson& PageJson::literal(const UserText& value) {
   return open('[').text(value.in(Language::english)).text(value.in(Language::spanish)).close(']');
 }
 
-void ReplayJson::quote(std::string_view value) {
+void PageJson::quote(std::string_view value) {
   text_ += '"';
   for (std::size_t i = 0; i < value.size(); ++i) {
     const auto c = static_cast<unsigned char>(value[i]);
@@ -82,7 +82,7 @@ std::uint32_t JsonPieces::number_of(std::string json) {
   return numbers_.try_emplace(std::move(json), static_cast<std::uint32_t>(numbers_.size())).first->second;
 }
 
-void JsonPieces::write(ReplayJson& out) const {
+void JsonPieces::write(PageJson& out) const {
   std::vector<std::string_view> in_order(numbers_.size());
   for (const auto& [json, number] : numbers_) in_order[number] = json;
   out.open('[');

@@ -17,27 +17,27 @@ namespace netsplit::gui {
 std::int64_t microseconds(SimTime t);
 
 /// One value, from its beginning to its end; commas come by themselves.
-class ReplayJson {
+class PageJson {
  public:
-  ReplayJson() = default;
+  PageJson() = default;
   /// Texts in two languages get these display names. `words` must outlive it.
-  explicit ReplayJson(const DisplayWords& words) : words_(&words) {}
+  explicit PageJson(const DisplayWords& words) : words_(&words) {}
 
   /// '{' or '['.
-  ReplayJson& open(char bracket);
-  ReplayJson& close(char bracket);
-  ReplayJson& key(std::string_view name);
-  ReplayJson& number(std::int64_t value);
-  ReplayJson& time(SimTime t) { return number(microseconds(t)); }
-  ReplayJson& text(std::string_view value);
-  ReplayJson& text(const std::string& value) { return text(std::string_view(value)); }
-  ReplayJson& text(const char* value) { return text(std::string_view(value)); }
+  PageJson& open(char bracket);
+  PageJson& close(char bracket);
+  PageJson& key(std::string_view name);
+  PageJson& number(std::int64_t value);
+  PageJson& time(SimTime t) { return number(microseconds(t)); }
+  PageJson& text(std::string_view value);
+  PageJson& text(const std::string& value) { return text(std::string_view(value)); }
+  PageJson& text(const char* value) { return text(std::string_view(value)); }
   /// [English, Spanish].
-  ReplayJson& text(const UserText& value);
+  PageJson& text(const UserText& value);
   /// The same without display names, for claims and the page's own texts.
-  ReplayJson& literal(const UserText& value);
+  PageJson& literal(const UserText& value);
   /// A value that is JSON already, made by another of these.
-  ReplayJson& value(std::string_view json);
+  PageJson& value(std::string_view json);
   std::string take() { return std::move(text_); }
 
  private:
@@ -52,7 +52,7 @@ class JsonPieces {
  public:
   std::uint32_t number_of(std::string json);
   /// As an array.
-  void write(ReplayJson& out) const;
+  void write(PageJson& out) const;
 
  private:
   std::map<std::string, std::uint32_t> numbers_;

@@ -36,7 +36,7 @@ struct LiveSource {
   std::string script, address;
 };
 
-struct ReplayOptions {
+struct RunPageOptions {
   /// In which the page opens; it has a switch to the other.
   Language language = Language::english;
   /// The scenario's name if empty.
@@ -70,14 +70,14 @@ struct ReplayOptions {
 };
 
 /// The part of a list that is kept: positions from `first` to before `last`, of `all` in the window.
-struct ReplayPart {
+struct RunPagePart {
   std::size_t first = 0, last = 0, all = 0;
   bool is_whole() const { return last - first == all; }
   std::size_t size() const { return last - first; }
 };
 
 /// A node from a time on, until its next one.
-struct ReplayLook {
+struct RunPageLook {
   SimTime at{};
   NodeStatus status = NodeStatus::up;
   bool is_paused = false;
@@ -86,20 +86,20 @@ struct ReplayLook {
 };
 
 /// That something was marked at a node; the lesson's lines say what.
-struct ReplayMark {
+struct RunPageMark {
   SimTime time{};
   NodeId node;
 };
 
-struct ReplayAbsence {
+struct RunPageAbsence {
   SimTime time{};
   NodeId node, other;
 };
 
 /// A value; what the page shows and nothing else.
-struct Replay {
+struct RunPage {
   std::shared_ptr<const Blueprint> blueprint;
-  ReplayOptions options;
+  RunPageOptions options;
   /// The window, and how far the run came.
   SimTime from{}, until{};
   SimTime opening{};
@@ -112,26 +112,26 @@ struct Replay {
   /// As Moment has it.
   UserText filled_by;
 
-  ReplayPart messages, marks_part, lines_part, absences_part;
+  RunPagePart messages, marks_part, lines_part, absences_part;
   /// The time of which there are messages.
   SimTime messages_from{}, messages_until{};
   std::vector<Flight> flights;
   /// Positions of those that are drawn large, with their bytes.
   std::vector<std::pair<std::size_t, std::int64_t>> lorries;
   std::vector<UserText> message_names;
-  std::vector<ReplayMark> marks;
-  std::vector<ReplayAbsence> absences;
+  std::vector<RunPageMark> marks;
+  std::vector<RunPageAbsence> absences;
   std::vector<Band> bands;
   /// By node, as the recording has them.
   std::vector<std::vector<LaneLog::Change>> states;
   /// By node, each where it differs from the one before.
-  std::vector<std::vector<ReplayLook>> looks;
-  ReplayBadges state_badges;
-  ReplayScenes pictures;
+  std::vector<std::vector<RunPageLook>> looks;
+  RunPageBadges state_badges;
+  RunPageScenes pictures;
   /// As idle_nodes() has them.
   NodeSet idle;
   /// Who was apart from whom, each where it differs from the one before.
-  std::vector<ReplaySides> sides;
+  std::vector<RunPageSides> sides;
   /// Some walls are missing: there were too many links to tell.
   bool has_more_walls = false;
   /// How many times the run was looked at for these.
@@ -155,13 +155,13 @@ double share_of(const Simulation& simulation);
 /// Plays the run to its end if that was not done, and goes through it twice more: for what nodes believe, and
 /// for the reasons of what happened. Leaves the player wherever that ends. `told` hears now and then how much
 /// of those two is done, in [0, 1].
-Replay make_replay(Player& player, ReplayOptions options, const std::function<void(double)>& told = {});
+RunPage make_run_page(Player& player, RunPageOptions options, const std::function<void(double)>& told = {});
 
 /// The page. All that people wrote is data in it, never markup or script.
-std::string to_html(const Replay& replay);
+std::string to_html(const RunPage& run_page);
 
 /// Plays a run and writes its page. Throws OutputError when it cannot be written; nothing is left of it then.
-void write_replay(const std::string& path, const std::shared_ptr<const Blueprint>& blueprint,
-                  const ReplayOptions& options = {});
+void write_run_page(const std::string& path, const std::shared_ptr<const Blueprint>& blueprint,
+                    const RunPageOptions& options = {});
 
 }  // namespace netsplit::gui

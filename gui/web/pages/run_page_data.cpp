@@ -1,4 +1,4 @@
-// The page of a replay: its data as JSON, put into the page's own files.
+// The page of a run: its data as JSON, put into the page's own files.
 
 #include <fmt/format.h>
 
@@ -84,42 +84,42 @@ bool at_target(Drop drop) {
 
 class Page {
  public:
-  explicit Page(const Replay& replay)
-      : replay_(replay), blueprint_(*replay.blueprint), out_(blueprint_.scenario.words) {}
+  explicit Page(const RunPage& run_page)
+      : run_page_(run_page), blueprint_(*run_page.blueprint), out_(blueprint_.scenario.words) {}
 
   std::string json() {
     out_.open('{');
-    out_.key("lang").text(replay_.options.language == Language::spanish ? "es" : "en");
-    out_.key("title").text(replay_.options.title);
+    out_.key("lang").text(run_page_.options.language == Language::spanish ? "es" : "en");
+    out_.key("title").text(run_page_.options.title);
     out_.key("scenario").text(blueprint_.scenario.name);
     out_.key("called").text(blueprint_.scenario.called());
     out_.key("about").text(about_run(blueprint_.scenario));
-    out_.key("chosen").text(chosen_text(replay_.options.alternatives, replay_.idle));
+    out_.key("chosen").text(chosen_text(run_page_.options.alternatives, run_page_.idle));
     out_.key("seed").text(fmt::format("{}", blueprint_.seed));
-    out_.key("fingerprint").text(hex_groups(replay_.fingerprint));
-    out_.key("command").text(command_of(replay_));
-    out_.key("from").time(replay_.from);
-    out_.key("until").time(replay_.until);
-    out_.key("earlyAxis").time(axis_end(replay_.bookmarks, replay_.until));
-    out_.key("opening").time(replay_.opening);
-    out_.key("messagesFrom").time(replay_.messages_from);
-    out_.key("messagesUntil").time(replay_.messages_until);
-    out_.key("beliefs").number(replay_.has_beliefs ? 1 : 0);
-    if (!replay_.filled_by.empty()) out_.key("filled").text(replay_.filled_by);
+    out_.key("fingerprint").text(hex_groups(run_page_.fingerprint));
+    out_.key("command").text(command_of(run_page_));
+    out_.key("from").time(run_page_.from);
+    out_.key("until").time(run_page_.until);
+    out_.key("earlyAxis").time(axis_end(run_page_.bookmarks, run_page_.until));
+    out_.key("opening").time(run_page_.opening);
+    out_.key("messagesFrom").time(run_page_.messages_from);
+    out_.key("messagesUntil").time(run_page_.messages_until);
+    out_.key("beliefs").number(run_page_.has_beliefs ? 1 : 0);
+    if (!run_page_.filled_by.empty()) out_.key("filled").text(run_page_.filled_by);
     notes();
     nodes();
     steps();
     states();
     looks();
-    replay_.state_badges.write(out_);
-    replay_.pictures.write(out_);
+    run_page_.state_badges.write(out_);
+    run_page_.pictures.write(out_);
     sides();
     messages();
     marks();
     expectations();
     chart();
-    if (replay_.diagram) write_diagram(*replay_.diagram, out_.key("diagram"));
-    write_lesson(replay_, out_);
+    if (run_page_.diagram) write_diagram(*run_page_.diagram, out_.key("diagram"));
+    write_lesson(run_page_, out_);
     out_.key("texts").open('{');
     for (const auto& [name, text] : page_texts()) out_.key(name).literal(say_plain(text));
     out_.close('}').close('}');
@@ -131,26 +131,27 @@ class Page {
 
   void notes() {
     out_.key("notes").open('[');
-    const auto missing = [&](const Text& sentence, const ReplayPart& part) {
+    const auto missing = [&](const Text& sentence, const RunPagePart& part) {
       if (!part.is_whole()) out_.text(say(sentence, count_of(part.all), count_of(part.size())));
     };
-    if (!replay_.messages.is_whole())
-      out_.text(say(kPartOfMessages, count_of(replay_.messages.all), count_of(replay_.messages.size()),
-                    duration_of(replay_.messages_from), duration_of(replay_.messages_until)));
-    missing(kPartOfLines, replay_.lines_part);
-    missing(kPartOfMarks, replay_.marks_part);
-    missing(kPartOfAbsences, replay_.absences_part);
-    if (replay_.is_cut_short) out_.text(say(kCutShortText));
-    if (replay_.has_more_walls) out_.text(say(kMoreWalls));
+    if (!run_page_.messages.is_whole())
+      out_.text(say(kPartOfMessages, count_of(run_page_.messages.all), count_of(run_page_.messages.size()),
+                    duration_of(run_page_.messages_from), duration_of(run_page_.messages_until)));
+    missing(kPartOfLines, run_page_.lines_part);
+    missing(kPartOfMarks, run_page_.marks_part);
+    missing(kPartOfAbsences, run_page_.absences_part);
+    if (run_page_.is_cut_short) out_.text(say(kCutShortText));
+    if (run_page_.has_more_walls) out_.text(say(kMoreWalls));
     std::size_t groups = 0;
-    for (const auto& looks : replay_.looks)
-      for (const ReplayLook& look : looks)
+    for (const auto& looks : run_page_.looks)
+      for (const RunPageLook& look : looks)
         if (look.view != kNoView) groups = std::max<std::size_t>(groups, look.view + 1);
     if (groups > kGroupsToldApart) out_.text(say(kLookAlike, count_of(kGroupsToldApart)));
     out_.close(']');
-    if (replay_.failure)
-      out_.key("failure").text(say(kFailedRun, duration_of(replay_.failure->time), replay_.failure->what));
-    out_.key("sampled").text(say(kSampled, count_of(replay_.times_looked)));
+    if (run_page_.failure)
+      out_.key("failure").text(
+          say(kFailedRun, duration_of(run_page_.failure->time), run_page_.failure->what));
+    out_.key("sampled").text(say(kSampled, count_of(run_page_.times_looked)));
   }
 
   void nodes() {
@@ -167,7 +168,7 @@ class Page {
   /// [title, scope, begin, end, nature, whether it was made by hand].
   void steps() {
     out_.key("steps").open('[');
-    for (const Band& band : replay_.bands) {
+    for (const Band& band : run_page_.bands) {
       if (band.kind != Band::Kind::fault) continue;
       const UserText title = fault_title(band.fault, blueprint_);
       out_.open('[').text(title).text(
@@ -176,7 +177,7 @@ class Page {
       out_.time(band.begin).time(band.end);
       out_.number(static_cast<int>(nature_of(band.fault, blueprint_)));
       const bool is_last =
-          band.fault.index() + replay_.options.steps_by_hand >= blueprint_.scenario.timeline.size();
+          band.fault.index() + run_page_.options.steps_by_hand >= blueprint_.scenario.timeline.size();
       out_.number(is_last || is_by_hand(band.fault, blueprint_) ? 1 : 0);
       out_.close(']');
     }
@@ -186,7 +187,7 @@ class Page {
   /// Where no lanes are kept, what bands know of nodes.
   void states() {
     out_.key("states").open('[');
-    for (const auto& changes : replay_.states) {
+    for (const auto& changes : run_page_.states) {
       out_.open('[');
       for (const LaneLog::Change& change : changes) out_.time(change.at).number(static_cast<int>(change.to));
       out_.close(']');
@@ -196,9 +197,9 @@ class Page {
 
   void looks() {
     out_.key("looks").open('[');
-    for (const auto& looks : replay_.looks) {
+    for (const auto& looks : run_page_.looks) {
       out_.open('[');
-      for (const ReplayLook& look : looks) {
+      for (const RunPageLook& look : looks) {
         const int status = look.status == NodeStatus::up     ? (look.is_paused ? 3 : 0)
                            : look.status == NodeStatus::down ? 1
                                                              : 2;
@@ -211,13 +212,13 @@ class Page {
 
   void sides() {
     out_.key("sides").open('[');
-    for (const ReplaySides& sides : replay_.sides) {
+    for (const RunPageSides& sides : run_page_.sides) {
       out_.open('[').time(sides.at).open('[');
       // Without walls nobody asks who is on which side.
       if (!sides.walls.empty())
         for (const std::uint32_t side : sides.side_of) out_.number(side);
       out_.close(']').open('[');
-      for (const ReplaySides::Wall& wall : sides.walls)
+      for (const RunPageSides::Wall& wall : sides.walls)
         out_.number(wall.from).number(wall.to).number(static_cast<int>(wall.kind));
       out_.close(']').close(']');
     }
@@ -228,10 +229,10 @@ class Page {
     std::map<std::tuple<Fate, Drop, FaultId>, std::size_t> places;
     std::vector<std::tuple<Fate, Drop, FaultId>> fates;
     out_.key("messageNames").open('[');
-    for (const UserText& name : replay_.message_names) out_.text(name);
+    for (const UserText& name : run_page_.message_names) out_.text(name);
     out_.close(']').key("messages").open('[');
     std::int64_t before = 0;
-    for (const Flight& flight : replay_.flights) {
+    for (const Flight& flight : run_page_.flights) {
       const std::tuple<Fate, Drop, FaultId> fate{flight.fate, flight.drop, flight.fault};
       const auto [place, is_new] = places.emplace(fate, fates.size());
       if (is_new) fates.push_back(fate);
@@ -242,11 +243,11 @@ class Page {
       before = sent;
     }
     out_.close(']').key("lorries").open('[');
-    for (const auto& [flight, bytes] : replay_.lorries)
+    for (const auto& [flight, bytes] : run_page_.lorries)
       out_.open('[').number(static_cast<std::int64_t>(flight)).number(bytes).close(']');
     out_.close(']').key("waiting").open('[');
-    for (std::size_t i = 0; i < replay_.flights.size(); ++i)
-      if (const Flight& flight = replay_.flights[i]; flight.waits_from != kForever)
+    for (std::size_t i = 0; i < run_page_.flights.size(); ++i)
+      if (const Flight& flight = run_page_.flights[i]; flight.waits_from != kForever)
         out_.number(static_cast<std::int64_t>(i))
             .number(microseconds(flight.waits_from) - microseconds(flight.sent));
     out_.close(']').key("fates").open('[');
@@ -267,21 +268,21 @@ class Page {
           .close(']');
     }
     out_.close(']').key("absences").open('[');
-    for (const ReplayAbsence& absence : replay_.absences)
+    for (const RunPageAbsence& absence : run_page_.absences)
       out_.time(absence.time).number(absence.node.value).number(absence.other.value);
     out_.close(']');
   }
 
   void marks() {
     out_.key("marks").open('[');
-    for (const ReplayMark& mark : replay_.marks) out_.time(mark.time).number(mark.node.value);
+    for (const RunPageMark& mark : run_page_.marks) out_.time(mark.time).number(mark.node.value);
     out_.close(']');
   }
 
   void chart() {
-    const auto& data = replay_.lesson.numbers;
+    const auto& data = run_page_.lesson.numbers;
     // A page that stops early must not show what comes later.
-    if (!data || replay_.until < kStart + data->length) return;
+    if (!data || run_page_.until < kStart + data->length) return;
     out_.key("chart").open('{');
     out_.key("svg").literal({numbers::chart_svg(*data), numbers::chart_svg(*data, {Language::spanish})});
     out_.key("says").literal({numbers::saturation_summary(*data, Language::english),
@@ -294,10 +295,10 @@ class Page {
 
   void expectations() {
     out_.key("expected").open('[');
-    for (std::size_t i = 0; i < replay_.expected.size(); ++i) {
-      const Standing& standing = replay_.standings[i];
-      const ExpectationLines en = lines_of(replay_.expected[i], standing, Language::english),
-                             es = lines_of(replay_.expected[i], standing, Language::spanish);
+    for (std::size_t i = 0; i < run_page_.expected.size(); ++i) {
+      const Standing& standing = run_page_.standings[i];
+      const ExpectationLines en = lines_of(run_page_.expected[i], standing, Language::english),
+                             es = lines_of(run_page_.expected[i], standing, Language::spanish);
       const bool reached =
           standing.state == Standing::State::held || standing.state == Standing::State::failed;
       out_.open('[').text(UserText{en.title, es.title}).literal(UserText{en.statement, es.statement});
@@ -308,9 +309,9 @@ class Page {
     out_.close(']');
   }
 
-  const Replay& replay_;
+  const RunPage& run_page_;
   const Blueprint& blueprint_;
-  ReplayJson out_;
+  PageJson out_;
 };
 
 /// A page asks nobody for anything; one that runs scenarios has its simulator in itself or beside itself.
@@ -325,33 +326,34 @@ constexpr std::string_view kFolderPolicy =
     "default-src 'none'; style-src 'self' file:; script-src 'self' file: 'wasm-unsafe-eval'; "
     "worker-src 'self' blob:; img-src data:";
 
-bool is_in_folder(const Replay& replay) {
-  return !replay.options.course.empty() || (replay.options.live && !replay.options.live->address.empty());
+bool is_in_folder(const RunPage& run_page) {
+  return !run_page.options.course.empty() ||
+         (run_page.options.live && !run_page.options.live->address.empty());
 }
 
 /// The scenario as the page's simulator reads it.
-std::string made_of(const Replay& replay) {
-  ReplayJson out;
+std::string made_of(const RunPage& run_page) {
+  PageJson out;
   out.open('{');
-  if (const auto& live = replay.options.live) {
+  if (const auto& live = run_page.options.live) {
     out.key("file")
         .text(live->file)
         .key("text")
         .text(live->text)
         .key("variant")
         .text(live->overrides.variant);
-    out.key("seed").text(fmt::format("{}", replay.blueprint->seed)).key("sets").open('[');
+    out.key("seed").text(fmt::format("{}", run_page.blueprint->seed)).key("sets").open('[');
     for (const std::string& set : live->overrides.sets) out.text(set);
     out.close(']');
   }
   return out.close('}').take();
 }
 
-std::string engine_of(const Replay& replay) {
-  const auto& live = replay.options.live;
+std::string engine_of(const RunPage& run_page) {
+  const auto& live = run_page.options.live;
   if (!live) return {};
   // A type that no browser runs: the page hands it to its worker.
-  if (is_in_folder(replay))
+  if (is_in_folder(run_page))
     return fmt::format("<script type=\"text/plain\" id=\"engine\" data-address=\"{}\"></script>",
                        html_text(live->address));
   return "<script type=\"text/plain\" id=\"engine\">" + live->script + "</script>";
@@ -359,51 +361,51 @@ std::string engine_of(const Replay& replay) {
 
 }  // namespace
 
-std::string to_page_data(const Replay& replay) { return Page(replay).json(); }
+std::string to_page_data(const RunPage& run_page) { return Page(run_page).json(); }
 
-std::string command_of(const Replay& replay) {
-  if (!replay.options.command.empty()) return replay.options.command;
+std::string command_of(const RunPage& run_page) {
+  if (!run_page.options.command.empty()) return run_page.options.command;
   Overrides overrides;
-  overrides.variant = replay.blueprint->scenario.variant;
-  return replay_line("./netsplit", replay.blueprint->scenario.file, overrides, replay.blueprint->seed);
+  overrides.variant = run_page.blueprint->scenario.variant;
+  return replay_line("./netsplit", run_page.blueprint->scenario.file, overrides, run_page.blueprint->seed);
 }
 
-std::string to_html(const Replay& replay) {
-  const std::string own = replay.options.title.empty()
-                              ? replay.blueprint->scenario.called().in(replay.options.language)
-                              : replay.options.title;
-  const bool in_folder = is_in_folder(replay);
+std::string to_html(const RunPage& run_page) {
+  const std::string own = run_page.options.title.empty()
+                              ? run_page.blueprint->scenario.called().in(run_page.options.language)
+                              : run_page.options.title;
+  const bool in_folder = is_in_folder(run_page);
   return fill_page(
-      replay_markup(),
-      {{"lang", replay.options.language == Language::spanish ? "es" : "en"},
+      run_page_markup(),
+      {{"lang", run_page.options.language == Language::spanish ? "es" : "en"},
        {"title", html_text(own)},
-       {"policy", std::string(in_folder             ? kFolderPolicy
-                              : replay.options.live ? kLivePolicy
-                                                    : kRecordedPolicy)},
+       {"policy", std::string(in_folder               ? kFolderPolicy
+                              : run_page.options.live ? kLivePolicy
+                                                      : kRecordedPolicy)},
        {"style", in_folder ? fmt::format("<link rel=\"stylesheet\" href=\"{}\">", kStyleFile)
-                           : fmt::format("<style>{}</style>", with_paints(replay_style()))},
-       {"data", to_page_data(replay)},
-       {"made", made_of(replay)},
-       {"course", replay.options.course.empty() ? "null" : replay.options.course},
+                           : fmt::format("<style>{}</style>", with_paints(run_page_style()))},
+       {"data", to_page_data(run_page)},
+       {"made", made_of(run_page)},
+       {"course", run_page.options.course.empty() ? "null" : run_page.options.course},
        {"home", in_folder ? R"(<a id="home" class="logo" href="index.html" data-label="home"></a>)"
                           : R"(<span class="logo"></span>)"},
-       {"engine", engine_of(replay)},
+       {"engine", engine_of(run_page)},
        {"script", in_folder ? fmt::format("<script src=\"{}\"></script>", kScriptFile)
-                            : fmt::format("<script>{}</script>", replay_script())}});
+                            : fmt::format("<script>{}</script>", run_page_script())}});
 }
 
-void write_picture(const UserText& svg, const UserText& says, ReplayJson& out) {
+void write_picture(const UserText& svg, const UserText& says, PageJson& out) {
   out.open('{').key("svg").literal(svg).key("says").text(says).key("dark").open('{');
   for (const auto& paint : kPaints)
     out.key(fmt::format("#{:06x}", paint.light)).text(fmt::format("#{:06x}", paint.dark));
   out.close('}').close('}');
 }
 
-void write_slides(const pictures::Slides& slides, ReplayJson& out) {
+void write_slides(const pictures::Slides& slides, PageJson& out) {
   write_picture({to_svg(slides, Language::english), to_svg(slides, Language::spanish)}, slides.title, out);
 }
 
-void write_diagram(const sequence::Sequence& diagram, ReplayJson& out) {
+void write_diagram(const sequence::Sequence& diagram, PageJson& out) {
   const auto svg = [&](Language language) { return to_svg(slides_of(diagram, language), language); };
   write_picture({svg(Language::english), svg(Language::spanish)}, diagram.title, out);
 }

@@ -17,7 +17,7 @@
 namespace netsplit::gui {
 namespace {
 
-void write_lines(const Lesson& lesson, ReplayJson& out) {
+void write_lines(const Lesson& lesson, PageJson& out) {
   out.key("happened").open('[');
   for (const Lesson::Line& line : lesson.lines) {
     out.open('[').time(line.time).number(static_cast<int>(tone_of(line, *lesson.blueprint)));
@@ -29,7 +29,7 @@ void write_lines(const Lesson& lesson, ReplayJson& out) {
   out.close(']');
 }
 
-void write_conditions(const Lesson& lesson, ReplayJson& out) {
+void write_conditions(const Lesson& lesson, PageJson& out) {
   out.key("conditions").open('[');
   for (const Lesson::Condition& condition : lesson.conditions) {
     out.open('[').text(condition.name).text(condition.says).open('[');
@@ -39,7 +39,7 @@ void write_conditions(const Lesson& lesson, ReplayJson& out) {
   out.close(']');
 }
 
-void write_table(const ShownTable& shown, ReplayJson& out) {
+void write_table(const ShownTable& shown, PageJson& out) {
   out.open('[').text(both(shown.title)).open('[');
   for (const ShownTable::Column& column : shown.columns)
     out.open('[').text(both(column.name)).number(column.is_number ? 1 : 0).close(']');
@@ -55,7 +55,7 @@ void write_table(const ShownTable& shown, ReplayJson& out) {
 }
 
 /// What may be chosen; nothing where a number is typed.
-void write_offers(const Question& question, const Blueprint& blueprint, ReplayJson& out) {
+void write_offers(const Question& question, const Blueprint& blueprint, PageJson& out) {
   out.key("offers").open('[');
   if (const auto* options = std::get_if<std::vector<Question::Option>>(&question.answer)) {
     for (const Question::Option& option : *options) out.text(option.says);
@@ -68,7 +68,7 @@ void write_offers(const Question& question, const Blueprint& blueprint, ReplayJs
 }
 
 /// From where to where a typed number is right, and how much each unit is, in the unit of the truth.
-void write_range(const Value& value, const Question::Number& number, ReplayJson& out) {
+void write_range(const Value& value, const Question::Number& number, PageJson& out) {
   const auto truth = static_cast<double>(value.number);
   // As is_right() has it; whole numbers are given, so that the half that it adds is none here.
   const double off = std::floor(std::abs(truth) * number.within.value + 0.5);
@@ -81,7 +81,7 @@ void write_range(const Value& value, const Question::Number& number, ReplayJson&
 }
 
 /// Each id is a pair: the one to store, and the derived one.
-void write_ids(const Question& question, ReplayJson& out) {
+void write_ids(const Question& question, PageJson& out) {
   const auto write = [&out](const QuestionId& id) {
     out.open('[').text(id.text()).text(id.derived).close(']');
   };
@@ -93,13 +93,13 @@ void write_ids(const Question& question, ReplayJson& out) {
   out.close(']');
 }
 
-void write_question(const Replay& replay, const Bookmark& bookmark, ReplayJson& out) {
+void write_question(const RunPage& run_page, const Bookmark& bookmark, PageJson& out) {
   const Question& question = *bookmark.question;
-  const Blueprint& blueprint = *replay.blueprint;
+  const Blueprint& blueprint = *run_page.blueprint;
   out.open('{').key("asks").text(question.text);
   write_ids(question, out);
   write_offers(question, blueprint, out);
-  const KnownAnswer* answer = answer_to(bookmark, *replay.lesson.blueprint, replay.lesson.answers);
+  const KnownAnswer* answer = answer_to(bookmark, *run_page.lesson.blueprint, run_page.lesson.answers);
   if (answer != nullptr && answer->right.empty()) out.key("trouble").text(answer->trouble);
   if (answer != nullptr && !answer->right.empty()) {
     out.key("right").text(answer->right);
@@ -111,7 +111,7 @@ void write_question(const Replay& replay, const Bookmark& bookmark, ReplayJson& 
   out.close('}');
 }
 
-void write_result(const Lesson& lesson, ReplayJson& out) {
+void write_result(const Lesson& lesson, PageJson& out) {
   const RunResult& result = lesson.result;
   out.key("result").open('{').key("lead").text(result.lead).key("rest").text(result.rest);
   out.key("isBad").number(result.is_bad ? 1 : 0).key("hasReason").number(result.has_reason() ? 1 : 0);
@@ -124,7 +124,7 @@ void write_result(const Lesson& lesson, ReplayJson& out) {
 
 }  // namespace
 
-void write_track(const builder::Track& track, ReplayJson& out) {
+void write_track(const builder::Track& track, PageJson& out) {
   out.open('{').key("name").text(track.title).key("bars").open('[');
   for (const builder::Track::Bar& bar : track.bars) {
     out.open('{')
@@ -140,14 +140,15 @@ void write_track(const builder::Track& track, ReplayJson& out) {
   out.close(']').close('}');
 }
 
-void write_lesson(const Replay& replay, ReplayJson& out) {
-  write_lines(replay.lesson, out);
-  write_conditions(replay.lesson, out);
+void write_lesson(const RunPage& run_page, PageJson& out) {
+  write_lines(run_page.lesson, out);
+  write_conditions(run_page.lesson, out);
   // A page that stops early must not show what comes later.
-  if (replay.options.until.value_or(kForever) >= replay.blueprint->end()) write_result(replay.lesson, out);
+  if (run_page.options.until.value_or(kForever) >= run_page.blueprint->end())
+    write_result(run_page.lesson, out);
   out.key("stops").open('[');
-  for (std::size_t b = 0; b < replay.bookmarks.size(); ++b) {
-    const Bookmark& bookmark = replay.bookmarks[b];
+  for (std::size_t b = 0; b < run_page.bookmarks.size(); ++b) {
+    const Bookmark& bookmark = run_page.bookmarks[b];
     out.open('{')
         .key("at")
         .time(kStart + bookmark.at)
@@ -155,12 +156,12 @@ void write_lesson(const Replay& replay, ReplayJson& out) {
         .text(bookmark.says)
         .key("tables")
         .open('[');
-    for (const std::vector<ShownTable>& beside : replay.shown[b].tables)
+    for (const std::vector<ShownTable>& beside : run_page.shown[b].tables)
       for (const ShownTable& shown : beside) write_table(shown, out);
     out.close(']');
     if (bookmark.question) {
       out.key("question");
-      write_question(replay, bookmark, out);
+      write_question(run_page, bookmark, out);
     }
     out.close('}');
   }

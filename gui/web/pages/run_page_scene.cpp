@@ -14,11 +14,11 @@ namespace {
 constexpr scenes::Room kWidePage{{900, 500}}, kNarrowPage{{386, 394}};
 
 /// Pages have lengths in tenths of a unit.
-void write_tenths(std::initializer_list<double> lengths, ReplayJson& out) {
+void write_tenths(std::initializer_list<double> lengths, PageJson& out) {
   for (const double length : lengths) out.number(std::llround(10 * length));
 }
 
-void write_scene_path(const scenes::Path& path, ReplayJson& out) {
+void write_scene_path(const scenes::Path& path, PageJson& out) {
   for (const Point& p : path) write_tenths({p.x, p.y}, out);
 }
 
@@ -26,7 +26,7 @@ void write_scene_path(const scenes::Path& path, ReplayJson& out) {
 std::string shape_json(const scenes::Shape& shape, NodeId opened_by = kNobody, bool stays_bright = true) {
   constexpr std::int32_t kOfAllNodes = -2;
   using Kind = scenes::Shape::Kind;
-  ReplayJson out;
+  PageJson out;
   const auto number = [&](auto... values) { (out.number(static_cast<std::int64_t>(values)), ...); };
   out.open('[');
   number(shape.kind, shape.depth, static_cast<std::int32_t>(opened_by.value),
@@ -46,14 +46,14 @@ std::string shape_json(const scenes::Shape& shape, NodeId opened_by = kNobody, b
 
 /// Both languages, and then their red parts if there are any.
 std::string text_json(const UserText& text, const UserText& stressed) {
-  ReplayJson out;
+  PageJson out;
   out.open('[').text(text.in(Language::english)).text(text.in(Language::spanish));
   if (!stressed.empty()) out.text(stressed.en).text(stressed.es);
   return out.close(']').take();
 }
 
 std::string stage_json(const scenes::Stage& stage, const scenes::Cast& cast) {
-  ReplayJson out;
+  PageJson out;
   out.open('{').key("size").open('[');
   write_tenths({stage.arrangement.whole.width, stage.arrangement.whole.height}, out);
   out.close(']').key("cards").open('[');
@@ -74,7 +74,7 @@ std::string stage_json(const scenes::Stage& stage, const scenes::Cast& cast) {
 }
 
 template <class Numbers>
-void write_numbers(const Numbers& numbers, ReplayJson& out) {
+void write_numbers(const Numbers& numbers, PageJson& out) {
   out.open('[');
   for (const auto number : numbers) out.number(static_cast<std::int32_t>(number));
   out.close(']');
@@ -82,7 +82,7 @@ void write_numbers(const Numbers& numbers, ReplayJson& out) {
 
 }  // namespace
 
-ReplayScenes::ReplayScenes(const Recording& recording, const std::vector<Flight>& flights) {
+RunPageScenes::RunPageScenes(const Recording& recording, const std::vector<Flight>& flights) {
   for (const scenes::Room& room : {kWidePage, kNarrowPage})
     if (auto scene = scenes::Scene::of(recording, room))
       films_.push_back({std::move(*scene), room == kNarrowPage});
@@ -91,7 +91,7 @@ ReplayScenes::ReplayScenes(const Recording& recording, const std::vector<Flight>
       message_uses_ += fmt::to_string(static_cast<int>(films_.front().scene.cast().use_of(flight)));
 }
 
-void ReplayScenes::take(SimTime t, const Moment& moment) {
+void RunPageScenes::take(SimTime t, const Moment& moment) {
   for (Film& film : films_) take(film, moment);
   if (films_.empty()) return;
   times_.push_back(t);
@@ -99,7 +99,7 @@ void ReplayScenes::take(SimTime t, const Moment& moment) {
   captions_.push_back(texts_.number_of(text_json(caption.says, caption.stressed)));
 }
 
-void ReplayScenes::take(Film& film, const Moment& moment) {
+void RunPageScenes::take(Film& film, const Moment& moment) {
   const scenes::Stage& stage = film.scene.stage_at(moment);
   if (!film.stage_numbers.contains(stage.division))
     film.stage_numbers[stage.division] = film.stages.number_of(stage_json(stage, film.scene.cast()));
@@ -124,7 +124,7 @@ void ReplayScenes::take(Film& film, const Moment& moment) {
       changes.insert(changes.end(), {std::ssize(times_), now[i]});
 }
 
-void ReplayScenes::write(ReplayJson& out) const {
+void RunPageScenes::write(PageJson& out) const {
   std::set<Icon> icons = icons_;
   out.key("scenes").open('{').key("films").open('[');
   for (const Film& film : films_) {
@@ -167,19 +167,19 @@ void ReplayScenes::write(ReplayJson& out) const {
   out.close('}');
 }
 
-void ReplayBadges::take(SimTime t, const Moment& moment) {
+void RunPageBadges::take(SimTime t, const Moment& moment) {
   const std::vector<StateBadge>& badges = moment.state_badges;
   if (badges.empty()) return;
   const DisplayWords& words = moment.blueprint->scenario.words;
   changes_.resize(badges.size());
   for (std::size_t n = 0; n < badges.size(); ++n) {
-    const std::uint32_t content = contents_.number_of(
-        ReplayJson(words).text(badge_sentence(badges[n], moment.has_lasting_marks)).take());
+    const std::uint32_t content =
+        contents_.number_of(PageJson(words).text(badge_sentence(badges[n], moment.has_lasting_marks)).take());
     if (changes_[n].empty() || changes_[n].back().second != content) changes_[n].emplace_back(t, content);
   }
 }
 
-void ReplayBadges::write(ReplayJson& out) const {
+void RunPageBadges::write(PageJson& out) const {
   contents_.write(out.key("badgeContents"));
   out.key("badgeChanges").open('[');
   for (const auto& changes : changes_) {

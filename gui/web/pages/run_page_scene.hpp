@@ -13,16 +13,16 @@
 
 namespace netsplit::gui {
 
-class ReplayScenes {
+class RunPageScenes {
  public:
-  ReplayScenes() = default;
+  RunPageScenes() = default;
   /// `flights` are those of the page.
-  ReplayScenes(const Recording& recording, const std::vector<Flight>& flights);
+  RunPageScenes(const Recording& recording, const std::vector<Flight>& flights);
 
   /// Records the pictures that apply from `t` on. Requires ascending times.
   void take(SimTime t, const Moment& moment);
   /// Writes the member that gui/web/assets/run/scene.js reads.
-  void write(ReplayJson& out) const;
+  void write(PageJson& out) const;
 
  private:
   struct Film {
@@ -49,12 +49,12 @@ class ReplayScenes {
 };
 
 /// The badges of a page's nodes over time, for a screen reader and for a tool tip.
-class ReplayBadges {
+class RunPageBadges {
  public:
   /// Records the badges that apply from `t` on. Requires ascending times.
   void take(SimTime t, const Moment& moment);
   /// Writes the members that gui/web/assets/run/badges.js reads.
-  void write(ReplayJson& out) const;
+  void write(PageJson& out) const;
 
  private:
   JsonPieces contents_;

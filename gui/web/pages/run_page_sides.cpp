@@ -76,8 +76,8 @@ bool leaves_out_links(const Moment& moment) {
   return false;
 }
 
-ReplaySides sides_of(const Moment& moment) {
-  ReplaySides sides;
+RunPageSides sides_of(const Moment& moment) {
+  RunPageSides sides;
   sides.at = moment.time;
   if (moment.nodes.size() > Moment::kMostBelievers) {
     sides.side_of.resize(moment.nodes.size(), 0);

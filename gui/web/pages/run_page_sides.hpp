@@ -8,7 +8,7 @@
 
 namespace netsplit::gui {
 
-struct ReplaySides {
+struct RunPageSides {
   SimTime at{};
   /// By node: its side.
   std::vector<std::uint32_t> side_of;
@@ -22,12 +22,12 @@ struct ReplaySides {
   };
   std::vector<Wall> walls;
 
-  bool same_as(const ReplaySides& other) const { return side_of == other.side_of && walls == other.walls; }
+  bool same_as(const RunPageSides& other) const { return side_of == other.side_of && walls == other.walls; }
 };
 
 /// The coarsest sides, numbered by their first nodes. One side without walls where a moment has too many
 /// nodes or links to tell. O(nodes * nodes * sides).
-ReplaySides sides_of(const Moment& moment);
+RunPageSides sides_of(const Moment& moment);
 /// Links of a moment that sides_of() leaves out: there are too many.
 bool leaves_out_links(const Moment& moment);
 

@@ -1,4 +1,4 @@
-// What the page of a replay says by itself.
+// What the page of a run says by itself.
 
 #include "gui/model/builder/expectations.hpp"
 #include "gui/model/builder/tools.hpp"

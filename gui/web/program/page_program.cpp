@@ -118,8 +118,8 @@ void write_shared_files(const fs::path& folder, const std::string& script) {
   const auto put = [&](std::string_view name, std::string_view text) {
     write_file((folder / name).string(), text);
   };
-  put(gui::kStyleFile, gui::with_paints(gui::replay_style()));
-  put(gui::kScriptFile, gui::replay_script());
+  put(gui::kStyleFile, gui::with_paints(gui::run_page_style()));
+  put(gui::kScriptFile, gui::run_page_script());
   put(gui::kCourseStyleFile, gui::with_paints(gui::course_style()));
   put(gui::kCourseScriptFile, gui::course_script());
   if (!script.empty()) put(gui::kEngineFile, script);
@@ -165,7 +165,7 @@ class Site {
     earlier_ = own_start_page(folder_, gui::kCourseScriptFile);
     if (!earlier_.empty()) {
       const fs::path before = folder_ / gui::kScriptFile;
-      if (!fs::exists(before, error) || read_whole(before.string()) != gui::replay_script()) {
+      if (!fs::exists(before, error) || read_whole(before.string()) != gui::run_page_script()) {
         earlier_.clear();
         complain(terminal_, kOlderPages.in(terminal_.language));
       }

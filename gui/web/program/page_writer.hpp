@@ -58,7 +58,7 @@ class Writer {
              const std::string& address, const std::string& course_data = {}) const {
     const auto& [draft, blueprint] = scenario;
     const std::string& file = draft.path();
-    gui::ReplayOptions options;
+    gui::RunPageOptions options;
     options.language = terminal_.language;
     options.at = at_;
     options.course = course_data;
@@ -69,7 +69,7 @@ class Writer {
     if (!script.empty() || !address.empty())
       options.live = gui::LiveSource{path_text(std::filesystem::path(file).filename().string()),
                                      to_pretty_json(draft.tree()), draft.overrides(), script, address};
-    gui::write_replay(page, blueprint, options);
+    gui::write_run_page(page, blueprint, options);
   }
 
  private:

@@ -96,7 +96,7 @@ constexpr std::string_view kFirstScenarios[] = {"netsplits/two-halves", "raft/le
                                                 "failover/sentinel"};
 
 std::string pairs_json(const NamedTexts& texts) {
-  ReplayJson out;
+  PageJson out;
   out.open('[');
   for (const auto& [name, text] : texts) out.open('[').text(name).text(text).close(']');
   return out.close(']').take();
@@ -107,7 +107,7 @@ std::string pairs_json(const NamedTexts& texts) {
 NamedTexts app_files(const std::vector<FilledShelf>& shelves, const NamedTexts& scenarios,
                      const NamedTexts& example, const course::Course& course, bool has_labs,
                      Language language) {
-  ReplayJson data;
+  PageJson data;
   data.open('{').key("texts").open('{');
   for (const auto& [name, text] : kAppTexts) data.key(name).open('[').text(text.en).text(text.es).close(']');
   data.key("course").text(course.title).key("lessons").text(say(kLessonCount, course.lessons.size()));

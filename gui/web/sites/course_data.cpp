@@ -92,8 +92,8 @@ constexpr double kCurveSteps = 1000;
 std::int64_t signed_count(std::size_t count) { return static_cast<std::int64_t>(count); }
 
 /// Opens the object that each page of a course has.
-ReplayJson begin_course_data(const course::Course& course) {
-  ReplayJson out;
+PageJson begin_course_data(const course::Course& course) {
+  PageJson out;
   out.open('{').key("name").text(course.name).key("title").text(course.title).key("texts").open('{');
   // The scripts fill the gaps, so say() must not.
   for (const auto& [name, text] : kSyllabusTexts)
@@ -103,7 +103,7 @@ ReplayJson begin_course_data(const course::Course& course) {
 }
 
 /// For markup.js.
-void write_markup(const UserText& markup, ReplayJson& out) {
+void write_markup(const UserText& markup, PageJson& out) {
   out.open('[');
   for (const Language language : {Language::english, Language::spanish}) {
     out.open('[');
@@ -118,20 +118,20 @@ void write_markup(const UserText& markup, ReplayJson& out) {
   out.close(']');
 }
 
-void write_markup_list(const std::vector<UserText>& items, ReplayJson& out) {
+void write_markup_list(const std::vector<UserText>& items, PageJson& out) {
   out.open('[');
   for (const UserText& item : items) write_markup(item, out);
   out.close(']');
 }
 
-void write_text_list(const std::vector<UserText>& texts, ReplayJson& out) {
+void write_text_list(const std::vector<UserText>& texts, PageJson& out) {
   out.open('[');
   for (const UserText& text : texts) out.text(text);
   out.close(']');
 }
 
 /// The attempts are in the order of choices_of().
-void write_puzzle(const course::Exercise& exercise, ReplayJson& out) {
+void write_puzzle(const course::Exercise& exercise, PageJson& out) {
   const auto& puzzle = std::get<course::Puzzle>(exercise.kind);
   out.key("settings").open('[');
   for (const course::Puzzle::Setting& setting : puzzle.settings) {
@@ -158,7 +158,7 @@ void write_puzzle(const course::Exercise& exercise, ReplayJson& out) {
   out.close(']');
 }
 
-void write_mystery(const course::Case& mystery, ReplayJson& out) {
+void write_mystery(const course::Case& mystery, PageJson& out) {
   out.key("length").time(kStart + mystery.length).key("within").time(kStart + mystery.within);
   out.key("begins").time(kStart + mystery.begins).key("ends").time(kStart + mystery.ends);
   out.key("kind").number(signed_count(mystery.kind)).key("culprits").open('[');
@@ -194,7 +194,7 @@ std::string address_of(const course::Picture::Image& image) {
   return address;
 }
 
-void write_picture(std::string_view key, const std::optional<course::Picture>& picture, ReplayJson& out) {
+void write_picture(std::string_view key, const std::optional<course::Picture>& picture, PageJson& out) {
   if (!picture) return;
   out.key(key)
       .open('{')
@@ -208,7 +208,7 @@ void write_picture(std::string_view key, const std::optional<course::Picture>& p
 }
 
 /// The keys that both kinds of page have.
-void write_lesson_head(const course::Lesson& lesson, const LessonParts& parts, ReplayJson& out) {
+void write_lesson_head(const course::Lesson& lesson, const LessonParts& parts, PageJson& out) {
   out.key("name").text(lesson.id).key("heading").text(course::heading_of(lesson));
   write_markup(lesson.takeaway, out.key("takeaway"));
   out.key("runs").open('[');
@@ -223,7 +223,7 @@ void write_lesson_head(const course::Lesson& lesson, const LessonParts& parts, R
   out.close(']');
 }
 
-void write_lesson_claims(const course::Course& course, const course::Lesson& lesson, ReplayJson& out) {
+void write_lesson_claims(const course::Course& course, const course::Lesson& lesson, PageJson& out) {
   out.key("claims").open('[');
   for (const std::size_t position : lesson.claims) {
     const course::Claim& claim = course.claims[position];
@@ -251,7 +251,7 @@ std::vector<UserText> questions_of(const course::Quiz& quiz) {
 }
 
 std::string exercise_data(const course::Exercise& exercise) {
-  ReplayJson out;
+  PageJson out;
   write_markup(exercise.task, out.open('{').key("task"));
   if (std::holds_alternative<course::Programming>(exercise.kind))
     write_markup(course::programming_steps(exercise), out.key("steps"));
@@ -261,7 +261,7 @@ std::string exercise_data(const course::Exercise& exercise) {
 }
 
 std::string start_page_data(const course::Course& course, const std::vector<LessonParts>& parts) {
-  ReplayJson out = begin_course_data(course);
+  PageJson out = begin_course_data(course);
   out.key("answerHead").open('[');
   for (const Text& title : course::answer_words::columns) out.text(say(title));
   out.close(']').key("about").text(course.about).key("chapters").open('[');
@@ -287,7 +287,7 @@ std::string start_page_data(const course::Course& course, const std::vector<Less
 
 std::string run_page_data(const course::Course& course, const std::vector<LessonParts>& parts,
                           const std::vector<PageRole>& roles) {
-  ReplayJson out = begin_course_data(course);
+  PageJson out = begin_course_data(course);
   out.key("roles").open('[');
   for (const PageRole& role : roles) {
     const course::Lesson& lesson = course.lessons[role.lesson];

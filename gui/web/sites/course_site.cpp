@@ -137,10 +137,10 @@ std::optional<Syllabus> make_syllabus(const course::Course& course, Language lan
 }
 
 std::vector<std::pair<std::string_view, std::string_view>> syllabus_files() {
-  static const std::string of_lessons = with_paints(replay_style()),
+  static const std::string of_lessons = with_paints(run_page_style()),
                            of_syllabus = with_paints(syllabus_style());
   return {{kStyleFile, of_lessons},
-          {kScriptFile, replay_script()},
+          {kScriptFile, run_page_script()},
           {kSyllabusStyleFile, of_syllabus},
           {kSyllabusScriptFile, syllabus_script()}};
 }

@@ -19,7 +19,7 @@ struct Syllabus {
     /// The name of its file.
     std::string file;
     course::Run run;
-    /// For ReplayOptions::course.
+    /// For RunPageOptions::course.
     std::string data;
   };
   std::vector<Page> pages;

@@ -22,7 +22,7 @@ constexpr double kSide = 1000;
 std::int64_t whole(double part) { return std::llround(part * kSide); }
 
 /// Nodes are [x, y, paint, outline, filled], ways [kind, x, y, x, y, both ways]; walls are x.
-void write_sketch(const Sketch& sketch, ReplayJson& out) {
+void write_sketch(const Sketch& sketch, PageJson& out) {
   out.open('{').key("nodes").open('[');
   constexpr std::size_t kMostWithIcons = 30;
   for (const Sketch::Node& node : sketch.nodes) {
@@ -132,7 +132,7 @@ std::string to_html(const std::vector<FilledShelf>& shelves,
                     const std::function<std::string(const ScenarioCard&)>& address, bool are_live,
                     Language language, std::string_view earlier,
                     const std::function<bool(const std::string&)>& is_there) {
-  ReplayJson out;
+  PageJson out;
   out.open('[');
   for (const FilledShelf& shelf : shelves) {
     out.open('{').key("title").text(shelf.title).key("says").text(shelf.says).key("cards").open('[');
@@ -146,7 +146,7 @@ std::string to_html(const std::vector<FilledShelf>& shelves,
                                      {"data", with_earlier(out.take(), earlier, is_there)}});
 }
 
-void write_card(const ScenarioCard& card, const std::string& address, bool is_live, ReplayJson& out) {
+void write_card(const ScenarioCard& card, const std::string& address, bool is_live, PageJson& out) {
   out.open('{').key("address").text(address).key("name").text(card.name);
   out.key("live").number(is_live ? 1 : 0);
   out.key("title").text(card.title).key("about").text(card.about).key("words").text(card.subjects);

@@ -21,6 +21,6 @@ std::string to_html(const std::vector<FilledShelf>& shelves,
                     const std::function<bool(const std::string&)>& is_there = {});
 
 /// For cards.js.
-void write_card(const ScenarioCard& card, const std::string& address, bool is_live, ReplayJson& out);
+void write_card(const ScenarioCard& card, const std::string& address, bool is_live, PageJson& out);
 
 }  // namespace netsplit::gui

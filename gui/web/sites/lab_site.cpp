@@ -46,7 +46,7 @@ constexpr std::pair<std::string_view, Text> kLabTexts[] = {
       "Las prácticas necesitan un servidor web. Ejecute «python3 -m http.server» en la carpeta de este sitio y abra http://localhost:8000."}},
 };
 
-void write_lab(const std::string& file, ReplayJson& out) {
+void write_lab(const std::string& file, PageJson& out) {
   const labs::Lab lab = labs::read_lab(file);
   const std::string skeleton = labs::skeleton_file(lab.name, ".py");
   out.open('{').key("name").text(lab.name).key("file").text(skeleton).key("task").open('[');
@@ -72,7 +72,7 @@ void write_lab(const std::string& file, ReplayJson& out) {
 }  // namespace
 
 NamedTexts lab_files(const course::Course& course, Language language) {
-  ReplayJson data;
+  PageJson data;
   data.open('{').key("texts").open('{');
   for (const auto& [name, text] : kLabTexts) data.key(name).open('[').text(text.en).text(text.es).close(']');
   data.close('}').key("modules").open('{');

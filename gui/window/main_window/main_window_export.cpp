@@ -129,7 +129,7 @@ bool MainWindow::is_scenario(const QString& path) {
 
 void MainWindow::export_page(const QString& path) {
   if (!desk_.blueprint() || is_scenario(path)) return;
-  ReplayOptions options;
+  RunPageOptions options;
   options.language = desk_.language();
   options.alternatives = alternative_params(desk_.draft(), *desk_.blueprint());
   options.command = run_command(desk_.draft(), *desk_.blueprint());
@@ -143,7 +143,7 @@ void MainWindow::export_page(const QString& path) {
   }
   statusBar()->showMessage(desk_.text(kExportWrites, path.toStdString()));
   desk_.ask([blueprint = desk_.blueprint(), file = path.toStdString(),
-             options](Player&) { return trouble_of([&] { write_replay(file, blueprint, options); }); },
+             options](Player&) { return trouble_of([&] { write_run_page(file, blueprint, options); }); },
             [this, path](const Written& written) {
               statusBar()->showMessage(written.trouble ? desk_.text(*written.trouble) : path, kShown);
             });

@@ -1,4 +1,4 @@
-// The page of a replay, without a browser: what is in it, and what it says is not.
+// The page of a run, without a browser: what is in it, and what it says is not.
 
 #include <algorithm>
 #include <cstdio>
@@ -25,9 +25,9 @@ std::shared_ptr<const Blueprint> shipped(const char* scenario) {
   return blueprint;
 }
 
-std::uint32_t view_at(const Replay& replay, std::size_t node, int seconds) {
+std::uint32_t view_at(const RunPage& run_page, std::size_t node, int seconds) {
   std::uint32_t view = kNoView;
-  for (const ReplayLook& look : replay.looks[node])
+  for (const RunPageLook& look : run_page.looks[node])
     if (look.at <= SimTime{std::chrono::seconds{seconds}}) view = look.view;
   return view;
 }
@@ -38,17 +38,17 @@ bool has(const std::string& page, std::string_view text) { return page.find(text
 
 TEST_CASE("groups have the same colours on a page as in the window") {
   Player player(shipped("arena/3-2.json"));
-  const Replay replay = make_replay(player, {});
+  const RunPage run_page = make_run_page(player, {});
   for (const int seconds : {20, 50, 75, 100}) {
     const gui::Moment moment = player.at(SimTime{std::chrono::seconds{seconds}});
     for (std::size_t n = 0; n < moment.nodes.size(); ++n)
-      CHECK(view_at(replay, n, seconds) == moment.nodes[n].view);
+      CHECK(view_at(run_page, n, seconds) == moment.nodes[n].view);
   }
 }
 
 TEST_CASE("where nobody has a group, a flag that protocols declare tells nodes apart: who knows the news") {
   Player player(shipped("gossip/rumor.json"));
-  const Replay replay = make_replay(player, {});
+  const RunPage run_page = make_run_page(player, {});
   const gui::Moment early = player.at(SimTime{std::chrono::seconds{1}}),
                     late = player.at(SimTime{std::chrono::seconds{20}});
   CHECK(early.filled_by.en == "the node has at least one news item");
@@ -62,31 +62,31 @@ TEST_CASE("where nobody has a group, a flag that protocols declare tells nodes a
   CHECK(knowing(late) > 10);
   // Cut off meanwhile.
   CHECK(late.nodes[39].view == kNoView);
-  CHECK(has(to_html(replay),
+  CHECK(has(to_html(run_page),
             R"("filled":["the node has at least one news item","el nodo tiene al menos una noticia"])"));
 }
 
-TEST_CASE("a replay has the whole run, and what nodes believed of it") {
+TEST_CASE("a page has the whole run, and what nodes believed of it") {
   Player player(shipped("arena/3-2.json"));
-  const Replay replay = make_replay(player, {});
-  CHECK(replay.messages.is_whole());
-  CHECK(replay.flights.size() == player.recording().flights.size());
-  CHECK(replay.fingerprint == player.recording().fingerprint);
-  CHECK(replay.has_beliefs);
-  CHECK(replay.looks.size() == 8);
+  const RunPage run_page = make_run_page(player, {});
+  CHECK(run_page.messages.is_whole());
+  CHECK(run_page.flights.size() == player.recording().flights.size());
+  CHECK(run_page.fingerprint == player.recording().fingerprint);
+  CHECK(run_page.has_beliefs);
+  CHECK(run_page.looks.size() == 8);
   // Together, apart, and together again: who is apart changes with the cut alone.
-  REQUIRE(replay.sides.size() == 3);
-  CHECK(replay.sides[0].walls.empty());
-  CHECK(replay.sides[1].walls.size() == 2);
-  CHECK(replay.sides[1].side_of[0] == replay.sides[1].side_of[1]);
-  CHECK(replay.sides[1].side_of[0] != replay.sides[1].side_of[2]);
-  CHECK(replay.sides[2].walls.empty());
+  REQUIRE(run_page.sides.size() == 3);
+  CHECK(run_page.sides[0].walls.empty());
+  CHECK(run_page.sides[1].walls.size() == 2);
+  CHECK(run_page.sides[1].side_of[0] == run_page.sides[1].side_of[1]);
+  CHECK(run_page.sides[1].side_of[0] != run_page.sides[1].side_of[2]);
+  CHECK(run_page.sides[2].walls.empty());
   // The majority keeps its number when the others are gone, though its first node is another then.
-  CHECK(view_at(replay, 4, 50) == view_at(replay, 2, 50));
-  CHECK(view_at(replay, 4, 50) != view_at(replay, 0, 50));
-  CHECK(view_at(replay, 4, 75) == view_at(replay, 4, 50));
-  CHECK(view_at(replay, 0, 75) == kNoView);
-  const std::string page = to_html(replay);
+  CHECK(view_at(run_page, 4, 50) == view_at(run_page, 2, 50));
+  CHECK(view_at(run_page, 4, 50) != view_at(run_page, 0, 50));
+  CHECK(view_at(run_page, 4, 75) == view_at(run_page, 4, 50));
+  CHECK(view_at(run_page, 0, 75) == kNoView);
+  const std::string page = to_html(run_page);
   CHECK_FALSE(has(page, "{{data}}"));
   CHECK(has(page, "default-src 'none'"));
   // The namespace of the chart is a name, which browsers do not load.
@@ -98,66 +98,65 @@ TEST_CASE("a replay has the whole run, and what nodes believed of it") {
 
 TEST_CASE("the same run gives the same page") {
   Player a(shipped("netsplits/bridge.json")), b(shipped("netsplits/bridge.json"));
-  CHECK(to_html(make_replay(a, {})) == to_html(make_replay(b, {})));
+  CHECK(to_html(make_run_page(a, {})) == to_html(make_run_page(b, {})));
 }
 
-TEST_CASE("a replay with too many messages keeps those around the first fault and says so") {
+TEST_CASE("a page with too many messages keeps those around the first fault and says so") {
   Player player(shipped("arena/3-2.json"));
-  ReplayOptions options;
+  RunPageOptions options;
   options.most_messages = 1000;
-  const Replay replay = make_replay(player, options);
-  CHECK(replay.flights.size() == 1000);
-  CHECK(replay.messages.all == player.recording().flights.size());
-  const SimTime fault = replay.sides[1].at;
-  CHECK(replay.messages_from < fault);
-  CHECK(replay.messages_until > fault);
+  const RunPage run_page = make_run_page(player, options);
+  CHECK(run_page.flights.size() == 1000);
+  CHECK(run_page.messages.all == player.recording().flights.size());
+  const SimTime fault = run_page.sides[1].at;
+  CHECK(run_page.messages_from < fault);
+  CHECK(run_page.messages_until > fault);
   std::size_t before = 0;
-  for (const Flight& flight : replay.flights) before += flight.sent < fault ? 1 : 0;
+  for (const Flight& flight : run_page.flights) before += flight.sent < fault ? 1 : 0;
   CHECK(before == 250);
-  CHECK(has(to_html(replay), "this page has 1000 of them"));
+  CHECK(has(to_html(run_page), "this page has 1000 of them"));
 }
 
-TEST_CASE("a window of a run is all that its replay has") {
+TEST_CASE("a window of a run is all that its page has") {
   Player player(shipped("arena/3-2.json"));
-  ReplayOptions options;
+  RunPageOptions options;
   options.from = SimTime{std::chrono::seconds{40}};
   options.until = SimTime{std::chrono::seconds{50}};
-  const Replay replay = make_replay(player, options);
-  CHECK(replay.from == *options.from);
-  CHECK(replay.until == *options.until);
-  CHECK_FALSE(replay.flights.empty());
-  for (const Flight& flight : replay.flights) REQUIRE(flight.sent <= replay.until);
-  for (const Lesson::Line& line : replay.lesson.lines) REQUIRE(line.time >= replay.from);
-  CHECK(has(to_html(replay), "\"from\":40000000,\"until\":50000000"));
+  const RunPage run_page = make_run_page(player, options);
+  CHECK(run_page.from == *options.from);
+  CHECK(run_page.until == *options.until);
+  CHECK_FALSE(run_page.flights.empty());
+  for (const Flight& flight : run_page.flights) REQUIRE(flight.sent <= run_page.until);
+  for (const Lesson::Line& line : run_page.lesson.lines) REQUIRE(line.time >= run_page.from);
+  CHECK(has(to_html(run_page), "\"from\":40000000,\"until\":50000000"));
 }
 
 TEST_CASE("the page has the tables that bookmarks show, as they were there") {
   Player player(shipped("tsae/three-logs.json"));
-  const std::string page = to_html(make_replay(player, {}));
+  const std::string page = to_html(make_run_page(player, {}));
   CHECK(has(
       page,
       R"([["A · log","A · registro"],[[["site","sede"],0],[["entries","entradas"],0],[["last","última"],0]],[[["A","A"],["a1 a2 a3","a1 a2 a3"],["a3","a3"]])"));
-  ReplayOptions later;
+  RunPageOptions later;
   later.from = SimTime{std::chrono::seconds{24}};
-  const Replay part = make_replay(player, later);
+  const RunPage part = make_run_page(player, later);
   CHECK(part.shown[0].tables.empty());
   CHECK(part.shown[3].tables.size() == 1);
 }
 
-TEST_CASE("texts of a replay cannot end the element or the line that they stand in") {
+TEST_CASE("texts of a page cannot end the element or the line that they stand in") {
   const std::string text = "</script>&\"\\\n\xe2\x80\xa8\xe2\x80\xa9\xc3\xb1";
-  CHECK(ReplayJson().text(text).take() ==
+  CHECK(PageJson().text(text).take() ==
         "\"\\u003c/script\\u003e\\u0026\\u0022\\u005c\\u000a\\u2028\\u2029\xc3\xb1\"");
-  CHECK(
-      ReplayJson().open('[').number(1).text("a").open('{').key("k").number(-2).close('}').close(']').take() ==
-      "[1,\"a\",{\"k\":-2}]");
+  CHECK(PageJson().open('[').number(1).text("a").open('{').key("k").number(-2).close('}').close(']').take() ==
+        "[1,\"a\",{\"k\":-2}]");
   CHECK(microseconds(SimTime{Duration{1999}}) == 1);
   CHECK(microseconds(kForever) == -1);
 }
 
-TEST_CASE("a replay that cannot be written leaves nothing behind") {
+TEST_CASE("a page that cannot be written leaves nothing behind") {
   const auto blueprint = shipped("fallacies/1-reliable.json");
-  CHECK_THROWS_AS(write_replay("/nowhere/at/all.html", blueprint), OutputError);
+  CHECK_THROWS_AS(write_run_page("/nowhere/at/all.html", blueprint), OutputError);
   if (std::filesystem::exists("/dev/full"))
-    CHECK_THROWS_AS(write_replay("/dev/full", blueprint), OutputError);
+    CHECK_THROWS_AS(write_run_page("/dev/full", blueprint), OutputError);
 }

@@ -16,7 +16,7 @@ TEST_CASE("each of two questions at one moment has its own answer, whatever beco
   Problems problems;
   Draft draft(netsplit::tests::source_dir() + "/tests/data/questions.json", {}, problems);
   Player player(blueprint_of(draft));
-  const Lesson lesson = make_replay(player, {}).lesson;
+  const Lesson lesson = make_run_page(player, {}).lesson;
   const auto right = [&] {
     std::string words;
     for (const Bookmark& bookmark : bookmarks_of(blueprint_of(draft)->scenario))

@@ -30,9 +30,9 @@ class Site {
     for (const auto& [file, text] : gui::syllabus_files()) write_file(folder_ / std::string(file), text);
     write_file(folder_ / "index.html", syllabus->start_page);
     for (const gui::Syllabus::Page& page : syllabus->pages) {
-      gui::ReplayOptions options;
+      gui::RunPageOptions options;
       options.course = page.data;
-      gui::write_replay(folder_ / page.file, course::prepare(page.run), options);
+      gui::write_run_page(folder_ / page.file, course::prepare(page.run), options);
     }
     browser().resize(1366, 768);
   }

@@ -30,7 +30,7 @@ Page live_page(const char* scenario) {
   REQUIRE(engine != nullptr);
   Problems problems;
   const gui::Draft draft(source_dir() + "/scenarios/" + scenario, {}, problems);
-  gui::ReplayOptions options;
+  gui::RunPageOptions options;
   options.live = gui::LiveSource{"lesson.json", to_pretty_json(draft.tree()), {}, whole(engine), {}};
   return Page(scenario, {}, options);
 }

@@ -19,17 +19,17 @@
 namespace netsplit::tests {
 
 Page::Page(const char* scenario, const std::function<void(Json&)>& change,
-           const gui::ReplayOptions& options) {
+           const gui::RunPageOptions& options) {
   Problems problems;
   gui::Draft draft(source_dir() + "/scenarios/" + scenario, {}, problems);
   if (change) draft.edit(change);
   const auto blueprint = draft.blueprint(problems);
   INFO(problems.to_text(Language::english));
   REQUIRE(blueprint != nullptr);
-  std::string pattern = (std::filesystem::temp_directory_path() / "netsplit-replay-XXXXXX").string();
+  std::string pattern = (std::filesystem::temp_directory_path() / "netsplit-page-XXXXXX").string();
   REQUIRE(mkdtemp(pattern.data()) != nullptr);
   folder_ = pattern;
-  write_replay(folder_ + "/replay.html", blueprint, options);
+  write_run_page(folder_ + "/run.html", blueprint, options);
 }
 
 Page::~Page() { std::filesystem::remove_all(folder_); }

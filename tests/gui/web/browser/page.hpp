@@ -15,11 +15,11 @@ class Page {
  public:
   /// Of a shipped scenario: "arena/3-2.json".
   explicit Page(const char* scenario, const std::function<void(Json&)>& change = {},
-                const gui::ReplayOptions& options = {});
+                const gui::RunPageOptions& options = {});
   ~Page();
   Page(const Page&) = delete;
   Page& operator=(const Page&) = delete;
-  std::string url() const { return "file://" + folder_ + "/replay.html"; }
+  std::string url() const { return "file://" + folder_ + "/run.html"; }
 
  private:
   std::string folder_;

@@ -1,4 +1,4 @@
-// The page of a replay in a real browser: it plays, it obeys, and it needs nothing but itself.
+// The page of a run in a real browser: it plays, it obeys, and it needs nothing but itself.
 
 #include <string>
 
@@ -24,7 +24,7 @@ std::string painted(const std::string& id) {
 
 }  // namespace
 
-TEST_CASE("a replay plays, pauses and goes where the slider goes, without a network") {
+TEST_CASE("a page plays, pauses and goes where the slider goes, without a network") {
   const Page page("arena/3-2.json");
   browser().open(page.url() + "#t=0");
   CHECK(playhead() == 0);
@@ -54,7 +54,7 @@ TEST_CASE("a replay plays, pauses and goes where the slider goes, without a netw
   check_alone(page);
 }
 
-TEST_CASE("all else that a replay has of its run is behind one button") {
+TEST_CASE("all else that a page has of its run is behind one button") {
   const Page page("arena/3-2.json");
   browser().open(page.url() + "#t=0");
   CHECK_FALSE(is_shown("#lanes"));
@@ -82,8 +82,8 @@ TEST_CASE("all else that a replay has of its run is behind one button") {
   check_alone(page);
 }
 
-TEST_CASE("a replay begins where its address or its author says, and speaks both languages") {
-  gui::ReplayOptions options;
+TEST_CASE("a page begins where its address or its author says, and speaks both languages") {
+  gui::RunPageOptions options;
   options.at = SimTime{std::chrono::seconds{31}};
   const Page page("netsplits/two-halves.json", {}, options);
   browser().open(page.url());
@@ -100,7 +100,7 @@ TEST_CASE("a replay begins where its address or its author says, and speaks both
   check_alone(page);
 }
 
-TEST_CASE("a replay shows the tables of a stop until the next one") {
+TEST_CASE("a page shows the tables of a stop until the next one") {
   const Page page("tsae/three-logs.json");
   browser().open(page.url() + "#t=0");
   CHECK_FALSE(is_shown("#tables"));
@@ -117,7 +117,7 @@ TEST_CASE("a replay shows the tables of a stop until the next one") {
   check_alone(page);
 }
 
-TEST_CASE("what people wrote cannot break out of a replay") {
+TEST_CASE("what people wrote cannot break out of a page") {
   const Page page("arena/3-2.json", [](Json& tree) {
     tree.add("name", kHostile);
     tree.add("about", kHostile);

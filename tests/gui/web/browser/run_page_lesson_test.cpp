@@ -41,7 +41,7 @@ constexpr const char* kMisplaced = R"js(
 
 }  // namespace
 
-TEST_CASE("a replay opens at its first stop, and play halts at the next, whose question is asked") {
+TEST_CASE("a page opens at its first stop, and play halts at the next, whose question is asked") {
   const Page page("arena/3-2.json");
   browser().open(page.url() + "#speed=30");
   CHECK(playhead() == 29'000'000);
@@ -200,7 +200,7 @@ TEST_CASE("a slow node does not look like the others") {
   check_alone(page);
 }
 
-TEST_CASE("a replay that asks what comes next does not show it") {
+TEST_CASE("a page that asks what comes next does not show it") {
   const Page page("arena/3-2.json");
   browser().open(page.url() + "#t=50");
   const char* shown = "return String(document.querySelectorAll('#happened li:not([hidden])').length)";
@@ -224,8 +224,7 @@ TEST_CASE("the lesson fits on a phone held either way, and on a screen at 200 %"
   check_alone(page);
 }
 
-TEST_CASE(
-    "without motion a replay goes from happening to happening, and says where it stands once it halts") {
+TEST_CASE("without motion a page goes from happening to happening, and says where it stands once it halts") {
   const Page page("arena/3-2.json");
   browser().prefer("prefers-reduced-motion", "reduce");
   browser().open(page.url() + "#t=35");
