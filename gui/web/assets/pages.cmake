@@ -57,7 +57,7 @@ embed_text(base_style shared/base.css)
 embed_text(run_page_markup run/run_page.html)
 embed_text(run_page_style run/run_page.css run/build.css run/screens.css)
 embed_script(run_page_script
-  run/data shared/elements shared/files shared/answer_file shared/engine_script shared/unpacking shared/links
+  shared/language run/data shared/elements shared/files shared/answer_file shared/engine_script shared/unpacking shared/links
   shared/canvas run/symbols run/message_kinds run/scene run/map run/badges run/lanes run/time_bar run/quiz run/answers
   run/kept_answers run/question run/story run/lists run/legends run/screen_reader run/simulator run/live run/address run/tools
   run/setup run/why shared/progress run/lesson_page run/build run/form run/handles run/study run/outcome shared/editor run/source
@@ -72,7 +72,7 @@ embed_script(course_script shared/canvas shared/cards course/course)
 embed_text(syllabus_markup syllabus/syllabus.html)
 embed_text(syllabus_style syllabus/syllabus.css)
 embed_script(syllabus_script
-  shared/progress syllabus/syllabus_parts shared/files shared/unpacking shared/answer_file shared/markup
+  shared/language shared/progress syllabus/syllabus_parts shared/files shared/unpacking shared/answer_file shared/markup
   syllabus/exercise syllabus/assignment syllabus/syllabus)
 
 # The start page of the application, with its reports on a cluster.

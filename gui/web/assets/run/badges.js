@@ -3,6 +3,10 @@
 /// The node whose whole badge is shown; -1 if there is none.
 let openedNode = -1;
 
+function closeBadge() {
+  openedNode = -1;
+}
+
 const isDownAt = (/** @type {number} */ node, /** @type {number} */ t) => looks[node].at(t).status === DOWN;
 
 /**

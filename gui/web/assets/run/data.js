@@ -1,6 +1,6 @@
 // The run, and where the page stands in it. Times are whole microseconds since the run's start.
 let run = JSON.parse(document.getElementById("data").textContent);
-const language = { at: run.lang === "es" || navigator.language.startsWith("es") ? 1 : 0 };
+language.at = run.lang === "es" || navigator.language.startsWith("es") ? 1 : 0;
 let length = 0;
 
 const text = (name, ...gaps) => fill(run.texts[name][language.at], gaps);

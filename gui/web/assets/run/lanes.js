@@ -4,17 +4,19 @@ const lanesCanvas = element("lanes");
 const lanesScroll = element("lanes-scroll");
 const lanes = { width: 0, height: 0, left: 0, top: 0, lane: 0, rows: 1, span: 0, begin: 0, still: null, drawn: "" };
 
-/// Steps in rows, so that those that overlap stand above each other; at most four rows.
+/// By step: its row.
+let stepRows;
+
+/// Puts the steps in rows, so that those that overlap stand above each other; at most four rows.
 function stackSteps() {
   const ends = [];
-  return steps.map(({ begin, end: until }) => {
+  stepRows = steps.map(({ begin, end: until }) => {
     let row = ends.findIndex((end) => end <= begin);
     if (row < 0) row = ends.length < 4 ? ends.length : 3;
     ends[row] = until;
     return row;
   });
 }
-let stepRows;
 
 function layOutLanes() {
   const box = lanesScroll.getBoundingClientRect();

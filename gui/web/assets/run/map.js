@@ -3,7 +3,7 @@ const mapCanvas = element("map");
 const scene = new SceneView(mapCanvas), rivalScene = new SceneView(element("rival-map"));
 
 function takeMap() {
-  openedNode = -1;
+  closeBadge();
   Object.assign(scene, { data: run.scenes, traffic, film: undefined });
   document.body.classList.toggle("lacks-messages", run.messagesFrom > run.from || run.messagesUntil < run.until);
   mapCanvas.tabIndex = run.badgeChanges.length ? 0 : -1;

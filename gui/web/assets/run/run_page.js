@@ -235,7 +235,7 @@ function closeLast() {
   else if (!element("menu").hidden) showMenu(false);
   else if (why.subject) closeWhy();
   else if (isBuilding()) gesture.chosen.clear(), takeTool(SELECT_TOOL), showBuilder();
-  else if (openedNode >= 0) (openedNode = -1), later();
+  else if (openedNode >= 0) closeBadge(), later();
   else openResults(false);
 }
 
@@ -287,7 +287,7 @@ function takeRun(data) {
   takeData(data);
   takeBar();
   takeMap();
-  stepRows = stackSteps();
+  stackSteps();
   chooseSpan();
   moveTo(run.opening);
 }

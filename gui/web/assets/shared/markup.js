@@ -10,12 +10,12 @@ const SPAN_TAGS = ["span", "b", "i", "code", "a", "pre"];
  * @returns {HTMLElement | false} false for an empty text
  */
 function withMarkup(tag, className, markup) {
-  const whole = made(tag, ("markup " + className).trim());
+  const whole = Object.assign(document.createElement(tag), { className: ("markup " + className).trim() });
   let paragraph = null;
   for (const [kind, words, address] of markup[language.at]) {
-    const span = SPAN_TAGS[kind] && made(SPAN_TAGS[kind], "", words);
+    const span = SPAN_TAGS[kind] && Object.assign(document.createElement(SPAN_TAGS[kind]), { textContent: words });
     if (address) Object.assign(span, { href: address, target: "_blank", rel: "noreferrer" });
-    paragraph = !span || SPAN_TAGS[kind] === "pre" ? null : paragraph || whole.appendChild(made("p", ""));
+    paragraph = !span || SPAN_TAGS[kind] === "pre" ? null : paragraph || whole.appendChild(document.createElement("p"));
     if (span) (paragraph || whole).append(span);
   }
   return whole.hasChildNodes() && whole;

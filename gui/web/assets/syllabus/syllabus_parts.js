@@ -2,8 +2,7 @@
 
 const course = JSON.parse(document.getElementById("data").textContent);
 const progress = new Progress(course.name);
-/** 0 is English, 1 is Spanish. */
-const language = { at: Number(document.documentElement.lang === "es" || navigator.language.startsWith("es")) };
+language.at = Number(document.documentElement.lang === "es" || navigator.language.startsWith("es"));
 
 /** @type {(id: string) => any} */
 const element = (id) => document.getElementById(id);
