@@ -10,7 +10,7 @@ if [[ ${2:---new} == --new ]]; then
   new_files '*.py' '*.sh' | xargs -0 "$here/tests/tidy/scripts.sh" "$builds/dev/mypy" || code=$?
 fi
 build dev build.ninja  # what the other linters read is there as soon as the build is configured
-[[ ${2:---new} != --new ]] || "$here/tests/tidy/pages.sh" "$builds/dev/generated/pages" || code=$?
+[[ ${2:---new} != --new ]] || "$here/tests/tidy/pages.sh" "$builds/dev/generated/scripts" || code=$?
 count_jobs
 tidy=(with_large_pages xargs -0 -r -n 1 -P "$jobs" clang-tidy-22 --quiet)
 if [[ ${2:-} == --new ]]; then

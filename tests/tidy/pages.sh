@@ -1,16 +1,15 @@
 #!/usr/bin/env bash
-# Checks the types of the pages' JavaScript, as its comments state them, and that nothing in it is unused. Usage:
-# pages.sh FOLDER, where the build has put the whole scripts.
+# Checks the JavaScript of the pages: its imports, its types as its comments state them, and that nothing in it is unused.
+# Usage: pages.sh FOLDER. For each page, CMake has put the joined script NAME.js and the list of its files NAME.txt there.
 set -euo pipefail
-cp -- "$(dirname -- "$0")/../../docs/site/theme/manual_search.js" "$1"
+here=$(cd -- "$(dirname -- "$0")" && pwd)
+cp -- "$here/../../docs/site/theme/manual_search.js" "$1"
 cd -- "$1"
-cat >tsconfig.json <<'JSON'
-{
-  "compilerOptions": {
-    "noEmit": true, "allowJs": true, "checkJs": true, "target": "es2022", "lib": ["es2022", "dom", "dom.iterable"], "types": [],
-    "noUnusedLocals": true, "noUnusedParameters": true, "noFallthroughCasesInSwitch": true, "allowUnreachableCode": false
-  },
-  "include": ["*.js"]
-}
-JSON
-tsc -p .
+options=(--noEmit --allowJs --checkJs --target es2022 --lib 'es2022,dom,dom.iterable' --typeRoots none --skipLibCheck
+  --noUnusedLocals --noUnusedParameters --noFallthroughCasesInSwitch --allowUnreachableCode false)
+# A module fails if it lacks an import, or has one that is wrong or unused.
+mapfile -t modules < <(sort -u -- *.txt)
+tsc "${options[@]}" --moduleDetection force "${modules[@]}"
+node "$here/browser_names.js" "$(dirname -- "$(realpath -- "$(command -v tsc)")")/.." ./*.txt
+# A joined script fails if two of its files define the same name, or if no file uses an export.
+tsc "${options[@]}" ./*.js

@@ -1,14 +1,43 @@
 # Lists the files of each page, and compiles them in, so that an installed program has them. It sets `embedded_pages` to the
 # source that defines the functions of gui/web/pages/embedded_assets.hpp.
+#
+# The scripts are modules, so each one says what it takes from others. A page that is opened from a file cannot load modules,
+# and a user's build has no bundler. read_script() therefore removes these forms, and the page gets all scripts in one scope:
+#   import { a, b } from "./other.js";                        on one line, without `as`
+#   /** @typedef {import("./other.js").Type} Type */          on one line
+#   export                                                    before a declaration, at the start of a line
+# The names at the top level must be unique among the scripts of a page.
 
 set(assets "${CMAKE_CURRENT_LIST_DIR}")
-# tests/tidy/pages.sh checks the joined scripts in this folder.
-set(joined_scripts "${PROJECT_BINARY_DIR}/generated/pages")
 
 function(read_asset result file)
   file(READ "${file}" text)
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${file}")
   set(${result} "${text}" PARENT_SCOPE)
+endfunction()
+
+# read_script(RESULT FILE listed…): the script without its imports and exports. It may import only from the listed files.
+function(read_script result file)
+  read_asset(text "${file}")
+  cmake_path(GET file PARENT_PATH folder)
+  string(REGEX MATCHALL "\nimport {[^\n}]*} from \"[^\"]+" imports "${text}")
+  foreach(import IN LISTS imports)
+    string(REGEX REPLACE ".*\"" "" imported "${import}")
+    cmake_path(ABSOLUTE_PATH imported BASE_DIRECTORY "${folder}" NORMALIZE)
+    if(NOT imported IN_LIST ARGN)
+      message(FATAL_ERROR "${file} imports ${imported}. Add that script to each list that has the first one.")
+    endif()
+  endforeach()
+  string(REGEX REPLACE "\n(import {|/\\*\\* @typedef {import\\()[^\n]*" "" text "${text}")
+  string(REPLACE "\nexport " "\n" text "${text}")
+  set(${result} "${text}" PARENT_SCOPE)
+endfunction()
+
+# offer_for_checks(NAME TEXT file…): writes a joined script and the list of its files, for tests/tidy/pages.sh.
+function(offer_for_checks name text)
+  list(JOIN ARGN "\n" files)
+  file(WRITE "${PROJECT_BINARY_DIR}/generated/scripts/${name}.js" "(() => {\n${text}})();\n")
+  file(WRITE "${PROJECT_BINARY_DIR}/generated/scripts/${name}.txt" "${files}\n")
 endfunction()
 
 # Each file is a literal of its own, because compilers limit the length of a literal.
@@ -40,14 +69,14 @@ function(embed_script name)
   set(whole "")
   add_piece(pieces "\"use strict\"; (() => {\n")
   foreach(file IN LISTS files)
-    read_asset(text "${file}")
+    read_script(text "${file}" ${files})
     add_piece(pieces "${text}")
     string(APPEND whole "${text}")
   endforeach()
   add_piece(pieces "})();\n")
   add_function(${name} "${pieces}")
   set(page_functions "${page_functions}" PARENT_SCOPE)
-  file(WRITE "${joined_scripts}/${name}.js" "(() => {\n${whole}})();\n")
+  offer_for_checks(${name} "${whole}" ${files})
 endfunction()
 
 set(page_functions "")
@@ -86,16 +115,6 @@ embed_script(app_script
 embed_text(labs_markup labs/labs.html)
 embed_text(labs_style labs/labs.css)
 embed_script(labs_script shared/elements shared/site_texts shared/files shared/engine_script shared/editor labs/labs)
-
-# What runs beside a page is checked with them; gui/web/engine/pack.py puts it together.
-string(CONCAT worker_script "const packed = '', size = 0, streamStarts = [0], operandStreams = [[0]];\n"
-              "/** @type {(module: object) => Promise<any>} */\nconst Netsplit = async () => null;\n")
-foreach(part unpack streams yaml_events python worker)
-  file(READ "${CMAKE_CURRENT_SOURCE_DIR}/engine/${part}.js" text)
-  string(APPEND worker_script "${text}")
-  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/engine/${part}.js")
-endforeach()
-file(WRITE "${joined_scripts}/worker.js" "(() => {\n${worker_script}})();\n")
 
 set(embedded_pages "${PROJECT_BINARY_DIR}/generated/page_parts.cpp")
 file(CONFIGURE OUTPUT "${embedded_pages}" @ONLY CONTENT [[

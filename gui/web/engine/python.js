@@ -1,6 +1,6 @@
 // Within a worker: runs a lab's programs with Pyodide, for gui/web/engine/python_process.cpp.
 
-const python = {
+export const python = {
   /** @type {any} the class Process of netsplit_browser.py */
   kind: null,
   /** @type {((lines: string) => string)[]} by process */
@@ -19,7 +19,7 @@ const python = {
  * @param {any} simulator
  * @param {{pyodide: string, files: Record<string, string>, seed: number, isSpanish: boolean}} order
  */
-async function runLab(simulator, { pyodide, files, seed, isSpanish }) {
+export async function runLab(simulator, { pyodide, files, seed, isSpanish }) {
   globalThis["importScripts"](pyodide + "pyodide.js");
   const interpreter = await globalThis["loadPyodide"]({ indexURL: pyodide, env: { NETSPLIT_MODULES: ".", PYTHONHASHSEED: "0" } });
   for (const [name, text] of Object.entries(files)) for (const { FS } of [simulator, interpreter]) FS.writeFile(name, text);

@@ -22,7 +22,7 @@ function undoMoveToFront(stream) {
  * @param {number[][]} operands for each opcode, the stream of each operand
  * @returns {Uint8Array} the module
  */
-function joinStreams(streams, starts, operands) {
+export function joinStreams(streams, starts, operands) {
   undoMoveToFront(streams.subarray(starts[LOCALS], starts[LOCALS + 1]));
   const wasm = new Uint8Array(streams.length), next = [...starts];
   let to = 0;

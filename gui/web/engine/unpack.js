@@ -10,7 +10,7 @@ const LITERAL_CHANCES = 0x300, HEADER = 13;
  * @param {Uint8Array} packed a whole file, as python's lzma.FORMAT_ALONE writes it
  * @param {number} size of what was packed
  */
-function unpackLzma(packed, size) {
+export function unpackLzma(packed, size) {
   const out = new Uint8Array(size);
   const lc = packed[0] % 9, lp = Math.floor(packed[0] / 9) % 5, pb = Math.floor(packed[0] / 45);
   const chances = new Uint16Array(LITERAL + (LITERAL_CHANCES << (lc + lp))).fill(1024);

@@ -1,4 +1,11 @@
 // Within a worker: unpacks the simulator, and answers the page's questions in their order.
+
+import { Netsplit, operandStreams, packed, size, streamStarts } from "./packed.js";
+import { python, runLab } from "./python.js";
+import { joinStreams } from "./streams.js";
+import { unpackLzma } from "./unpack.js";
+import { yamlEvents } from "./yaml_events.js";
+
 async function unpack() {
   const text = atob(packed), bytes = new Uint8Array(text.length);
   // Millions of them: a function for each would take a quarter of a second.

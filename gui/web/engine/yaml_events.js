@@ -7,7 +7,7 @@
  * @param {string} text
  * @returns {string} JSON: {"events": [[kind, line, text, anchor]…]}, or the line of an {"error"}
  */
-function yamlEvents(text) {
+export function yamlEvents(text) {
   /** @type {YamlNode[]} */
   const open = [{ line: 1, children: [] }];
   const listener = (/** @type {string} */ event, /** @type {any} */ { line, position, input, kind, result }) => {

@@ -1,5 +1,17 @@
 // The start page of the application, and its reports on a cluster.
 
+import { palette } from "../shared/canvas.js";
+import { cardOf } from "../shared/cards.js";
+import { all, element, made, renew } from "../shared/elements.js";
+import { hasEngine } from "../shared/engine_script.js";
+import { offerFile } from "../shared/files.js";
+import { packedForLink, shareLink, textOfFile } from "../shared/links.js";
+import { inLanguage, pick, showSiteTexts, site, takeLanguage, text } from "../shared/site_texts.js";
+import { valueInLink } from "../shared/unpacking.js";
+import { Crew } from "./crew.js";
+import { chosenFiles, droppedFiles, storeFiles } from "./dropped.js";
+/** @typedef {import("./dropped.js").Dropped} Dropped */
+
 /** @typedef {{system?: string, values?: object, files?: Dropped[], flags: Record<string, string>}} Cluster */
 
 const app = {

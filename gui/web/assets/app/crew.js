@@ -1,10 +1,13 @@
 // The workers of one report. gui/web/live/live_cluster.hpp has their questions.
 
+import { engineAddress } from "../shared/engine_script.js";
+import { languageCode, pick, text } from "../shared/site_texts.js";
+
 const MOST_WORKERS = 8;
 /** @type {Promise<string> | null} */
 let workerAddress = null;
 
-class Crew {
+export class Crew {
   /** @param {(runs: number) => void} counted */
   constructor(counted) {
     this.counted = counted;

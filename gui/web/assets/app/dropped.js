@@ -1,5 +1,8 @@
 // The files that the user drops or chooses. They go only to the page's own worker.
 
+import { text } from "../shared/site_texts.js";
+import { inflated } from "../shared/unpacking.js";
+
 /** @typedef {{path: string, blob: Blob}} Dropped */
 
 /** The size counts after gzip is unpacked. */
@@ -24,10 +27,10 @@ async function filesBelow(entries, found = []) {
 }
 
 /** @type {(files: FileList) => Dropped[]} */
-const chosenFiles = (files) => [...files].map((blob) => ({ path: blob.webkitRelativePath || blob.name, blob }));
+export const chosenFiles = (files) => [...files].map((blob) => ({ path: blob.webkitRelativePath || blob.name, blob }));
 
 /** @param {DataTransfer} transfer */
-async function droppedFiles(transfer) {
+export async function droppedFiles(transfer) {
   const entries = [...transfer.items].map((item) => item.webkitGetAsEntry()).filter(Boolean), files = chosenFiles(transfer.files);
   if (!entries.some(({ isDirectory }) => isDirectory)) return files;
   // Chromium lets no page on a disk list a dropped folder.
@@ -39,7 +42,7 @@ async function droppedFiles(transfer) {
  * @param {(file: {path: string, bytes: Uint8Array}) => Promise<any>} store
  * @returns {Promise<string[]>} the files and folders at the top
  */
-async function storeFiles(files, store) {
+export async function storeFiles(files, store) {
   let room = MOST_MEGABYTES * 1e6 - files.reduce((sum, { blob }) => sum + blob.size, 0);
   if (room < 0 || files.length > MOST_FILES) throw tooLarge();
   const paths = new Set();

@@ -1,5 +1,8 @@
 // The lessons of a folder, by their sentences, with a small picture each.
 
+import { palette } from "../shared/canvas.js";
+import { cardOf } from "../shared/cards.js";
+
 const shelves = JSON.parse(document.getElementById("data").textContent);
 const words = {
   live: ["Watch what happens, guess, and change it.", "Mire qué pasa, adivine y cámbielo."],

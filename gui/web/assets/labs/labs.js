@@ -1,5 +1,11 @@
 // The page of the labs. Only the button and its key start a program, and no link carries one.
 
+import { numberLines } from "../shared/editor.js";
+import { all, element, made, renew } from "../shared/elements.js";
+import { engineAddress, hasEngine } from "../shared/engine_script.js";
+import { offerFile } from "../shared/files.js";
+import { inLanguage, pick, showSiteTexts, site, takeLanguage, text } from "../shared/site_texts.js";
+
 /** Unit: bytes, and milliseconds without news from the worker. */
 const LARGEST_CODE = 200000, LONG_SILENCE = 30000;
 const code = /** @type {HTMLTextAreaElement} */ (element("code"));

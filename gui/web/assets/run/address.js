@@ -1,5 +1,19 @@
 // The run in the page's address: links to it, and the scenario that an address names.
 
+import { element } from "../shared/elements.js";
+import { loadScript } from "../shared/engine_script.js";
+import { language } from "../shared/language.js";
+import { packedForLink, shareLink } from "../shared/links.js";
+import { valueInLink } from "../shared/unpacking.js";
+import { building } from "./build.js";
+import { run, text } from "./data.js";
+import { change, complain, inTurn, live, runAgain } from "./live.js";
+import { chooseSpeed, halt, play, showAll, state, takeRun } from "./run_page.js";
+import { untouched } from "./setup.js";
+import { ask, engine } from "./simulator.js";
+import { editFile } from "./source.js";
+import { showTab } from "./tabs.js";
+
 /// What was changed, as a part of an address: whoever opens it has the same run.
 async function linkToRun() {
   const { variant, sets, seed, steps, replaces } = live.now;
@@ -11,7 +25,7 @@ async function linkToRun() {
 }
 
 /// The address has the reader's changes, so that they survive a reload.
-async function keepInAddress() {
+export async function keepInAddress() {
   if (live.pending || !("CompressionStream" in globalThis)) return;
   const isAsItCame = Object.entries(live.first).every(([name, value]) => JSON.stringify(value) === JSON.stringify(live.now[name]));
   try {
@@ -22,14 +36,14 @@ async function keepInAddress() {
   }
 }
 
-async function copyLink() {
+export async function copyLink() {
   const SHOWN_FOR = 6000;
   element("copied").textContent = text(await shareLink(await linkToRun()));
   setTimeout(() => (element("copied").textContent = ""), SHOWN_FOR);
 }
 
 /** @param {number} at */
-function showOpened(at) {
+export function showOpened(at) {
   document.body.classList.remove("opening");
   chooseSpeed();
   halt(at);
@@ -63,7 +77,7 @@ async function openScenario(asked) {
 }
 
 /// The run that the page's address has, if it has one.
-async function readLink() {
+export async function readLink() {
   const asked = new URLSearchParams(location.hash.slice(1)), packed = asked.get("do");
   if (asked.has("open") && document.body.dataset.opened) return location.reload();
   live.pending = packed || "";
@@ -87,7 +101,7 @@ async function readLink() {
 }
 
 /** The page of the labs embeds this one, and sends it the run of a student's program. */
-function awaitGivenRun() {
+export function awaitGivenRun() {
   document.body.classList.add("opening");
   element("home")?.remove();
   window.addEventListener("message", ({ source, origin, data }) => {

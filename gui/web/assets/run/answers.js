@@ -1,5 +1,11 @@
 // What was answered, as a table to hand in.
 
+import { offerAnswers } from "../shared/answer_file.js";
+import { pick, run, shortTime, text } from "./data.js";
+import { allAnswers, optionIdOf, questionIdOf, takeAnswers, withoutQuestion } from "./kept_answers.js";
+import { course, keepWork, lesson, ownRun, progress } from "./lesson_page.js";
+import { given, isRight, revealed, seenUntil, wordsOf } from "./quiz.js";
+
 /// What the run has not shown yet is not told by the file either.
 function verdictInFile({ stop, guess, run: of, wasShown, isEarlier }) {
   const { right, shown } = stop.question;
@@ -11,7 +17,7 @@ function verdictInFile({ stop, guess, run: of, wasShown, isEarlier }) {
 }
 
 /** For offerAnswers(). In a course every row names its run, because one file can have several runs of a scenario. */
-function answersTable() {
+export function answersTable() {
   const begin = (stop) => [firstRun.scenario, shortTime(stop.at), pick(stop.question.asks)];
   const answered = (answer) => [...begin(answer.stop), wordsOf(answer.stop, answer.guess), ...verdictInFile(answer), answer.run,
     questionIdOf(answer.stop), optionIdOf(answer)];
@@ -21,7 +27,7 @@ function answersTable() {
   return { head: head.map((name) => text(name)), rows: [...rows, ...[...withoutQuestion.values()].map(answered)] };
 }
 
-function saveAnswers() {
+export function saveAnswers() {
   const who = prompt(text("yourName"), "");
   if (who === null) return;
   const { head, rows } = answersTable();
@@ -32,9 +38,9 @@ function saveAnswers() {
 /// A page that is loaded again has its answers, where the browser keeps them for as long as its window is open.
 /// A course keeps them longer: see lesson_page.js.
 const answersKey = () => "netsplit " + run.scenario + " " + firstRun.fingerprint;
-const firstRun = run;
+export const firstRun = run;
 
-function keepAnswers() {
+export function keepAnswers() {
   if (course) return keepWork();
   try {
     sessionStorage.setItem(answersKey(), JSON.stringify(allAnswers()));
@@ -43,7 +49,7 @@ function keepAnswers() {
   }
 }
 
-function recallAnswers() {
+export function recallAnswers() {
   try {
     takeAnswers(JSON.parse(sessionStorage.getItem(answersKey()) || "[]"), firstRun.fingerprint);
   } catch {

@@ -1,9 +1,14 @@
 // Opens the badge of a node, and puts it into words.
 
-/// The node whose whole badge is shown; -1 if there is none.
-let openedNode = -1;
+import { DOWN, looks, nodes, pick, run, stateBadges, text } from "./data.js";
+import { mapCanvas, nodeAt } from "./map.js";
+import { later } from "./run_page.js";
+import { placeOf } from "./tools.js";
 
-function closeBadge() {
+/// The node whose whole badge is shown; -1 if there is none.
+export let openedNode = -1;
+
+export function closeBadge() {
   openedNode = -1;
 }
 
@@ -15,13 +20,13 @@ const isDownAt = (/** @type {number} */ node, /** @type {number} */ t) => looks[
  * @param {number} t
  * @returns {string}
  */
-function badgeSentence(node, t) {
+export function badgeSentence(node, t) {
   const sentence = stateBadges[node] && run.badgeContents[stateBadges[node].at(t).content];
   return sentence && pick(sentence) ? nodes[node].name + (isDownAt(node, t) ? ` (${text("down")})` : "") + " — " + pick(sentence) : "";
 }
 
 /// A tap or the mouse opens a node's badge. With the focus on the picture, ↓ and ↑ go from node to node.
-function beginBadges() {
+export function beginBadges() {
   const open = (/** @type {number} */ node) => {
     if (node !== openedNode) later();
     openedNode = node;

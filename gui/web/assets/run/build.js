@@ -1,6 +1,21 @@
 // The tab Build: the systems to begin with, the edits, and the ending with every strategy.
 
-const building = {
+import { element, made, renew } from "../shared/elements.js";
+import { pick, text } from "./data.js";
+import { showForm } from "./form.js";
+import { buttonFor } from "./lists.js";
+import { change, complain, live, prepare } from "./live.js";
+import { isQuestionOpen } from "./outcome.js";
+import { chooseSpeed, halt, layOut } from "./run_page.js";
+import { showDifference, untouched } from "./setup.js";
+import { ask, batchEngine } from "./simulator.js";
+import { spoken } from "./story.js";
+import { isBuilding } from "./tabs.js";
+import { gesture, SELECT_TOOL, showTools } from "./tools.js";
+/** @typedef {import("./live.js").Made} Made */
+/** @typedef {import("./simulator.js").Both} Both */
+
+export const building = {
   /** @type {Made} The run whose endings were asked for last. */
   asked: null,
   /** @type {any} */
@@ -21,7 +36,7 @@ const building = {
  * @param {Both | null} notice
  * @param {() => void} [keepBoth]
  */
-function tell(notice, keepBoth) {
+export function tell(notice, keepBoth) {
   building.notice = notice;
   if (document.activeElement === element("keep-both")) element("picks").firstChild.focus();
   Object.assign(element("keep-both"), { hidden: !keepBoth, onclick: keepBoth });
@@ -42,7 +57,7 @@ function showNotice() {
  * @param {Made} [from] default: the present scenario
  * @returns {Promise<boolean>} whether there is another run now
  */
-async function build(edit, from) {
+export async function build(edit, from) {
   /** @type {any} */
   let answer;
   const isBuilt = await change(async (before) => {
@@ -58,7 +73,7 @@ async function build(edit, from) {
   return true;
 }
 
-async function showBuilder() {
+export async function showBuilder() {
   if (!isBuilding() || !(await prepare())) return;
   const focused = /** @type {HTMLButtonElement} */ (document.activeElement);
   element("undo").disabled = !live.past.length;
@@ -78,7 +93,7 @@ async function showBuilder() {
 }
 
 /** The rows of the time bar. One is kept free for the slow track, so that the scene does not move. */
-function builtRows() {
+export function builtRows() {
   const MOST_ROWS = 8, { steps: own, effects } = live.timeline;
   const others = [building.lengths ?? { name: ["", ""], bars: [] }, ...effects];
   return [...own.map((track) => ({ ...track, kind: "fault" })), ...others.map((track) => ({ ...track, kind: "wrong" }))].slice(0, MOST_ROWS);

@@ -1,13 +1,17 @@
 // The run, and where the page stands in it. Times are whole microseconds since the run's start.
-let run = JSON.parse(document.getElementById("data").textContent);
+
+import { language } from "../shared/language.js";
+import { isOwnRun } from "./live.js";
+
+export let run = JSON.parse(document.getElementById("data").textContent);
 language.at = run.lang === "es" || navigator.language.startsWith("es") ? 1 : 0;
-let length = 0;
+export let length = 0;
 
-const text = (name, ...gaps) => fill(run.texts[name][language.at], gaps);
-const pick = (pair) => pair[language.at];
-const fill = (sentence, gaps) => sentence.replace(/\{(\d)\}/g, (_, n) => gaps[n]);
+export const text = (name, ...gaps) => fill(run.texts[name][language.at], gaps);
+export const pick = (pair) => pair[language.at];
+export const fill = (sentence, gaps) => sentence.replace(/\{(\d)\}/g, (_, n) => gaps[n]);
 
-function decimal(number, digits) {
+export function decimal(number, digits) {
   const written = number.toFixed(digits);
   return language.at === 1 ? written.replace(".", ",") : written;
 }
@@ -18,7 +22,7 @@ const unitsOf = (hours, minutes, seconds) => [[hours, " h"], [minutes, " min"], 
   .filter(([count]) => count).map((part) => part.join("")).join(" ");
 
 /// "45.20 s", "2 min 5.20 s", "3 h 20 min 5 s"
-function timeText(t) {
+export function timeText(t) {
   if (length < 2e6) return decimal(t / 1e3, 2) + " ms";
   if (t < TWO_MINUTES) return decimal(t / 1e6, 2) + " s";
   const minutes = Math.floor(t / 60e6), hours = minutes < 120 ? 0 : Math.floor(minutes / 60);
@@ -26,7 +30,7 @@ function timeText(t) {
 }
 
 /// To three digits below two minutes: "500 ms", "39.5 s", "90 s", "2 min 5 s", "3 h 20 min"
-function shortTime(t) {
+export function shortTime(t) {
   const digits = (number) => decimal(Number(number.toPrecision(3)), 3).replace(/[.,]?0+$/, "");
   if (t > 0 && t < 1e6) return digits(t / 1e3) + " ms";
   if (t < TWO_MINUTES) return digits(t / 1e6) + " s";
@@ -35,7 +39,7 @@ function shortTime(t) {
 }
 
 /// "2 s", "500 ms", "5 min"
-function spanText(span) {
+export function spanText(span) {
   if (span < 1e3) return decimal(span, 0) + " µs";
   if (span < 1e6) return decimal(span / 1e3, 0) + " ms";
   if (span < 120e6) return decimal(span / 1e6, 0) + " s";
@@ -44,13 +48,13 @@ function spanText(span) {
 }
 
 /// "40 MB"
-function sizeText(bytes) {
+export function sizeText(bytes) {
   const [unit, name] = bytes >= 1e9 ? [1e9, " GB"] : bytes >= 1e6 ? [1e6, " MB"] : [1e3, " kB"];
   return String(Number((bytes / unit).toPrecision(2))).replace(".", language.at ? "," : ".") + name;
 }
 
 /// How many of the sorted times are at or before t.
-function countUntil(times, t) {
+export function countUntil(times, t) {
   let low = 0, high = times.length;
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -61,7 +65,7 @@ function countUntil(times, t) {
 }
 
 /// Rows of `width` numbers out of one flat list.
-function rows(flat, width, make) {
+export function rows(flat, width, make) {
   const made = [];
   for (let i = 0; i < flat.length; i += width) made.push(make(flat, i));
   return made;
@@ -73,24 +77,24 @@ function lasting(items) {
   return { items, at: (t) => items[Math.max(0, countUntil(times, t) - 1)] };
 }
 
-const DOWN = 1, ABSENT = 2, PAUSED = 3;
-const LANE_OFF = 0, LANE_ON = 1, LANE_DOWN = 2, LANE_PAUSED = 3, LANE_ABSENT = 4;
-const CUT = 0;
+export const DOWN = 1, ABSENT = 2, PAUSED = 3;
+export const LANE_OFF = 0, LANE_ON = 1, LANE_DOWN = 2, LANE_PAUSED = 3, LANE_ABSENT = 4;
+export const CUT = 0;
 /// All steps of the timeline that happened, and those that are trouble; others end it, or are what people do.
-const FAULT = 0;
-let steps, faults;
-let nodes, looks, stateBadges, states, absences, marks, happened, happenedTimes, stops, stopTimes;
+export const FAULT = 0;
+export let steps, faults;
+export let nodes, looks, stateBadges, states, absences, marks, happened, happenedTimes, stops, stopTimes;
 /// What should not have been, each with the times [from, until] at which it was.
-let conditions;
+export let conditions;
 /// Who is asked what comes next is not shown it.
-let hidesAhead;
+export let hidesAhead;
 /** @type {Traffic} */
-let traffic;
+export let traffic;
 /// By name: how many there are.
-let kindCounts;
+export let kindCounts;
 
 /// Takes in a run, the first one or another in its place.
-function takeData(data) {
+export function takeData(data) {
   run = data;
   length = run.until - run.from;
   nodes = run.nodes.map(([id, group, shown]) => ({ id, group, get name() { return pick(shown); } }));
@@ -120,7 +124,7 @@ function takeData(data) {
 }
 
 /** The messages of one run, and the walls that they meet. */
-class Traffic {
+export class Traffic {
   /** @param {any} data */
   constructor(data) {
     /** @type {any[]} */

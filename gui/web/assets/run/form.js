@@ -1,5 +1,18 @@
 // Paints the rows of the builder's form: for the whole system, for one chosen node, or for the link between two.
 
+import { element, made, renew } from "../shared/elements.js";
+import { build, showBuilder } from "./build.js";
+import { pick, text } from "./data.js";
+import { buttonFor } from "./lists.js";
+import { live } from "./live.js";
+import { resultPart } from "./results.js";
+import { state } from "./run_page.js";
+import { chooser, labelled, typedField } from "./setup.js";
+import { ask } from "./simulator.js";
+import { spoken } from "./story.js";
+import { gesture } from "./tools.js";
+/** @typedef {import("./simulator.js").Both} Both */
+
 /** @typedef {{kind: string, id: string, label: Both, help: Both, value: string, usual: string, writes: number, choices: string[], helps: Both[]}} FormRow */
 
 /** @type {Set<string>} */
@@ -53,7 +66,7 @@ function formRow(row) {
   return Object.assign(labelled(pick(label), resultPart("span", "count", [fewer, field, more])), { htmlFor: field.id });
 }
 
-async function showForm() {
+export async function showForm() {
   const { rows = [] } = await ask({ ask: "form", ...live.now, ...formState() });
   const typing = /** @type {HTMLInputElement} */ (document.activeElement);
   // The user may already type into the next field. That text stays, and its own change renews the form.
@@ -65,7 +78,7 @@ async function showForm() {
  * @param {string} id
  * @returns {Promise<HTMLElement | undefined>} its head
  */
-async function openSection(id) {
+export async function openSection(id) {
   if (id.startsWith("step:")) gesture.chosen.clear();
   openSections.add(id);
   await showBuilder();

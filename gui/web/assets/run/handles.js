@@ -1,5 +1,14 @@
 // The handles of a step on the time bar of Build. The simulator decides where a dragged step lands.
 
+import { made } from "../shared/elements.js";
+import { build, building, tell } from "./build.js";
+import { run, shortTime, text } from "./data.js";
+import { openSection } from "./form.js";
+import { live } from "./live.js";
+import { layOut } from "./run_page.js";
+import { barLength, endOf, placePiece } from "./time_bar.js";
+/** @typedef {import("./time_bar.js").Bar} Bar */
+
 /** As Grip in gui/model/builder/tools.hpp. */
 const BEGIN_GRIP = 0, BODY_GRIP = 1, END_GRIP = 2;
 
@@ -37,7 +46,7 @@ function dragStep(piece, bar, press) {
 }
 
 /** @type {(piece: HTMLElement, bar: Bar) => void} */
-function addHandles(piece, bar) {
+export function addHandles(piece, bar) {
   piece.classList.add("movable");
   piece.tabIndex = 0;
   piece.dataset.times = periodText(bar);

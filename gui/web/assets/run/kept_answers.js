@@ -1,5 +1,8 @@
 // Finds the questions of stored answers after the teacher has changed the lesson. The rules are those of sim/course/given_answer.cpp.
 
+import { firstRun } from "./answers.js";
+import { given, guesses } from "./quiz.js";
+
 /**
  * @typedef {object} KeptAnswer
  * @property {any} stop The stop as the student saw it, with the true answer. Version 0.1.0 stored no ids.
@@ -12,13 +15,13 @@
  */
 
 /** @type {Map<string, KeptAnswer>} by the time and wording of a question that is gone */
-const withoutQuestion = new Map();
+export const withoutQuestion = new Map();
 /** @type {() => KeptAnswer[]} */
-const allAnswers = () => [...given.values(), ...withoutQuestion.values()];
+export const allAnswers = () => [...given.values(), ...withoutQuestion.values()];
 /** @type {(stop: any) => string} */
-const questionIdOf = (stop) => stop.question.id?.[0] ?? "";
+export const questionIdOf = (stop) => stop.question.id?.[0] ?? "";
 /** @type {(answer: KeptAnswer) => string} */
-const optionIdOf = ({ stop, guess }) => stop.question.offerIds?.[guess]?.[0] ?? "";
+export const optionIdOf = ({ stop, guess }) => stop.question.offerIds?.[guess]?.[0] ?? "";
 /** @type {(stop: any, answer: KeptAnswer) => number} -1 if there is none */
 const offerWithId = (stop, answer) => stop.question.offerIds.findIndex((ids) => ids.includes(optionIdOf(answer)));
 /** @type {(ids: string[], id: string) => boolean} */
@@ -67,7 +70,7 @@ function guessAt(stop, answer) {
  * @param {KeptAnswer[]} answers
  * @param {string} page the fingerprint of the page that stored them
  */
-function takeAnswers(answers, page) {
+export function takeAnswers(answers, page) {
   findQuestions(answers).forEach((stop, i) => {
     const answer = { page, when: 0, ...answers[i], stop: { ...answers[i].stop, place: stop ? stop.place : -1 }, isEarlier: true };
     if (!stop) withoutQuestion.set(JSON.stringify([answer.stop.at, answer.stop.question.asks]), answer);

@@ -1,14 +1,22 @@
 // The space-time diagram: a lane for each node, time to the right, messages as slanted lines. What is shown is drawn
 // once for as long as it stays; the playhead goes over it, and takes it along where there is not too much to draw.
-const lanesCanvas = element("lanes");
-const lanesScroll = element("lanes-scroll");
-const lanes = { width: 0, height: 0, left: 0, top: 0, lane: 0, rows: 1, span: 0, begin: 0, still: null, drawn: "" };
+
+import { colour, penOf } from "../shared/canvas.js";
+import { element } from "../shared/elements.js";
+import { language } from "../shared/language.js";
+import { absences, ABSENT, countUntil, decimal, DOWN, FAULT, hidesAhead, LANE_ABSENT, LANE_DOWN, LANE_ON, LANE_PAUSED } from "./data.js";
+import { length, looks, marks, nodes, PAUSED, pick, run, states, steps, text, traffic } from "./data.js";
+import { fontFamily, shapePath, viewColour } from "./symbols.js";
+
+export const lanesCanvas = element("lanes");
+export const lanesScroll = element("lanes-scroll");
+export const lanes = { width: 0, height: 0, left: 0, top: 0, lane: 0, rows: 1, span: 0, begin: 0, still: null, drawn: "" };
 
 /// By step: its row.
 let stepRows;
 
 /// Puts the steps in rows, so that those that overlap stand above each other; at most four rows.
-function stackSteps() {
+export function stackSteps() {
   const ends = [];
   stepRows = steps.map(({ begin, end: until }) => {
     let row = ends.findIndex((end) => end <= begin);
@@ -18,7 +26,7 @@ function stackSteps() {
   });
 }
 
-function layOutLanes() {
+export function layOutLanes() {
   const box = lanesScroll.getBoundingClientRect();
   lanes.rows = steps.length ? Math.max(...stepRows) + 1 : 0;
   lanes.top = 20 + lanes.rows * 16 + 6;
@@ -49,7 +57,7 @@ function followLanes(t, playing) {
 }
 
 /// The distance of ticks: 1, 2 or 5 times a power of ten of its unit, or what clocks have.
-function tickStep(span, most) {
+export function tickStep(span, most) {
   const least = span / most;
   const clock = [60e6, 120e6, 300e6, 600e6, 1200e6, 1800e6, 3600e6, 7200e6, 14400e6, 21600e6, 43200e6, 86400e6];
   if (least > 30e6) return clock.find((step) => step >= least) || Math.ceil(least / 86400e6) * 86400e6;
@@ -57,7 +65,7 @@ function tickStep(span, most) {
   return [1, 2, 5, 10].map((n) => n * power).find((step) => step >= least);
 }
 
-function tickText(t, step) {
+export function tickText(t, step) {
   if (step >= 60e6) return t < 7200e6 ? t / 60e6 + " min" : Math.floor(t / 3600e6) + ":" + String((t / 60e6) % 60).padStart(2, "0");
   if (step >= 1e6) return Math.round(t / 1e6) + " s";
   if (step >= 1e3) return decimal(t / 1e6, 6 - Math.floor(Math.log10(step))) + " s";
@@ -149,7 +157,7 @@ function drawLane(pen, node, end) {
   });
 }
 
-function drawGone(pen, from, to, y, thick, state) {
+export function drawGone(pen, from, to, y, thick, state) {
   pen.save();
   pen.strokeStyle = colour(state === LANE_DOWN ? "--ink" : "--held");
   pen.lineWidth = 1;
@@ -321,7 +329,7 @@ function coverAhead(pen, x) {
   if (pen.measureText(text("ahead")).width + 20 < lanes.width - x) pen.fillText(text("ahead"), x + 10, lanes.top + 10);
 }
 
-function drawLanes(t, playing) {
+export function drawLanes(t, playing) {
   if (!lanes.width) return;
   followLanes(t, playing);
   drawStill();
@@ -344,6 +352,6 @@ function drawLanes(t, playing) {
   pen.fill();
 }
 
-function timeAt(x) {
+export function timeAt(x) {
   return lanes.begin + ((x - lanes.left) / (lanes.width - lanes.left)) * lanes.span;
 }

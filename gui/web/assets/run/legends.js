@@ -1,5 +1,17 @@
 // What the signs of both pictures mean.
-function legendItem(draw, words) {
+
+import { colour, cross, penOf } from "../shared/canvas.js";
+import { element, made } from "../shared/elements.js";
+import { absences, DOWN, faults, LANE_DOWN, LANE_OFF, LANE_PAUSED, looks, marks, PAUSED, pick, run, states, text } from "./data.js";
+import { traffic } from "./data.js";
+import { drawGone } from "./lanes.js";
+import { scene } from "./map.js";
+import { kinds, showsKinds } from "./message_kinds.js";
+import { MOST_LEGEND_ENTRIES, sceneLegend } from "./scene.js";
+import { shapePath, viewColour } from "./symbols.js";
+import { barOf } from "./time_bar.js";
+
+export function legendItem(draw, words) {
   const item = made("li");
   const canvas = document.createElement("canvas");
   const pen = penOf(canvas, 26, 16);
@@ -31,13 +43,13 @@ function shapes(pen, views) {
 }
 
 /// On a phone they come when asked for, over the network.
-function toggleSigns() {
+export function toggleSigns() {
   const on = element("map-legend").classList.toggle("asked");
   element("signs").setAttribute("aria-expanded", String(on));
 }
 
 /// Only what the run has is explained.
-function showLegends() {
+export function showLegends() {
   const any = (test) => looks.some((l) => l.items.some(test));
   const has = (kind) => traffic.messages.some((m) => m.kind === kind);
   const badges = scene.film ? sceneLegend() : [];

@@ -1,18 +1,27 @@
 // The page of a run as a part of a course: a lesson, or one of a lesson's tries. It keeps the student's place and answers.
 
+import { element, made } from "../shared/elements.js";
+import { Progress, turnPage } from "../shared/progress.js";
+import { answersTable, firstRun } from "./answers.js";
+import { fill, pick, run, stops } from "./data.js";
+import { allAnswers, questionIdOf, takeAnswers } from "./kept_answers.js";
+import { revealed, seenUntil } from "./quiz.js";
+import { areResultsOpen, openResults, showResults } from "./results.js";
+import { go, state, stopsReached } from "./run_page.js";
+
 /** Null outside a course. */
-const course = JSON.parse(element("course").textContent);
+export const course = JSON.parse(element("course").textContent);
 /** The lesson that the page belongs to. Several lessons and tries can share a run: the address selects one. */
-const lesson = course && (course.roles.find(({ role }) => role === new URLSearchParams(location.search).get("as")) || course.roles[0]);
+export const lesson = course && (course.roles.find(({ role }) => role === new URLSearchParams(location.search).get("as")) || course.roles[0]);
 /** The page's run on the lesson's path, and the run after it. */
-const ownRun = course && lesson.runs[lesson.position], nextRun = course && lesson.runs[lesson.position + 1];
-const progress = course && new Progress(course.name);
+export const ownRun = course && lesson.runs[lesson.position], nextRun = course && lesson.runs[lesson.position + 1];
+export const progress = course && new Progress(course.name);
 /** The place in the run is stored at most this often while it plays. Unit: milliseconds. */
 const KEEPING_PAUSE = 500;
 const keeping = { timer: 0, question: NaN, round: course && progress.now.round };
 
 /** @type {(name: string, ...gaps: any[]) => string} */
-const courseText = (name, ...gaps) => fill(pick(course.texts[name]), gaps);
+export const courseText = (name, ...gaps) => fill(pick(course.texts[name]), gaps);
 const workKey = () => JSON.stringify([lesson.name, lesson.tryNumber || ownRun.id || 0]);
 
 /**
@@ -21,7 +30,7 @@ const workKey = () => JSON.stringify([lesson.name, lesson.tryNumber || ownRun.id
  * @param {string} words
  * @param {() => string} address
  */
-function courseLink(className, words, address) {
+export function courseLink(className, words, address) {
   const link = made("a", className, words);
   link.href = address();
   link.addEventListener("click", () => { link.href = address(); });
@@ -29,19 +38,19 @@ function courseLink(className, words, address) {
 }
 
 /** @type {(route?: Record<string, string>) => string} */
-const startPage = (route) => progress.link("index.html", route);
-const afterLesson = () => startPage(lesson.next ? { lesson: lesson.next.name } : {});
-const summaryOfLesson = () => startPage({ summary: lesson.name });
+export const startPage = (route) => progress.link("index.html", route);
+export const afterLesson = () => startPage(lesson.next ? { lesson: lesson.next.name } : {});
+export const summaryOfLesson = () => startPage({ summary: lesson.name });
 const resultsOfLesson = () => progress.link(lesson.runs.at(-1).address, { open: "results", tried: String(lesson.tryNumber) });
-const startOfNextRun = () => progress.link(nextRun.address, { open: "start" });
+export const startOfNextRun = () => progress.link(nextRun.address, { open: "start" });
 const triedNumber = Number(course && progress.takeFromAddress("tried"));
 /** The try that Page Down opens from the results: the one after the try that led back to them. Undefined after the last, and after "all". */
 const nextTry = course && lesson.tries[triedNumber];
 
 /** @type {(at: number) => boolean} `at` counts from 0 */
-const isTrySeen = (at) => at + 1 === triedNumber || progress.recall(JSON.stringify([lesson.name, at + 1])) !== null;
+export const isTrySeen = (at) => at + 1 === triedNumber || progress.recall(JSON.stringify([lesson.name, at + 1])) !== null;
 
-function keepWork() {
+export function keepWork() {
   clearTimeout(keeping.timer);
   keeping.timer = 0;
   // The student has started over in another tab.
@@ -79,7 +88,7 @@ function recallWork() {
 }
 
 /** @param {number} t */
-function followCourse(t) {
+export function followCourse(t) {
   if (areResultsOpen() && (t < run.until || state.playing)) openResults(false);
   keeping.timer = keeping.timer || setTimeout(keepWork, KEEPING_PAUSE);
   if (lesson.tryNumber) return;
@@ -94,7 +103,7 @@ function followCourse(t) {
 }
 
 /** The Next button at the end of the run. */
-const onwardWords = () => courseText(
+export const onwardWords = () => courseText(
   lesson.tryNumber ? "backToResults" : !areResultsOpen() ? "toResults" : nextRun ? "nextRun" : nextTry ? "tryThis"
     : lesson.hasSummary ? "summary" : lesson.next ? "nextLesson" : "allLessons");
 
@@ -103,7 +112,7 @@ const onwardWords = () => courseText(
  * @param {number} by 1 or -1
  * @returns {boolean} whether it did
  */
-function leaveRun(by) {
+export function leaveRun(by) {
   if (areResultsOpen() && (turnPage(element("results"), by) || turnPage(document.documentElement, by))) return true;
   const isOutside = by > 0 ? state.t >= run.until && !stops[stopsReached()] : areResultsOpen() || (state.t <= run.from && stopsReached() <= 1);
   if (!isOutside) return false;
@@ -117,7 +126,7 @@ function leaveRun(by) {
   return true;
 }
 
-function showCourse() {
+export function showCourse() {
   progress.keepLanguage();
   element("home").href = startPage();
   const title = pick(lesson.heading) + (lesson.tryNumber ? " · " + courseText("tryThis") : "");
@@ -135,7 +144,7 @@ function showCourse() {
 }
 
 /** Opens where the address says, or else where the student stopped. */
-function beginCourse() {
+export function beginCourse() {
   const work = recallWork(), wanted = progress.takeFromAddress("open");
   const resumes = work && !wanted && !new URLSearchParams(location.hash.slice(1)).has("t");
   if (resumes && Number.isFinite(work.t)) go(work.t, Number(work.nth) || 0);

@@ -1,5 +1,15 @@
 // What is written beside the pictures: the run's name, the tables of a stop, expectations, and what acts now.
-function showHead() {
+
+import { all, element, made } from "../shared/elements.js";
+import { language } from "../shared/language.js";
+import { conditions, faults, pick, run, text, timeText } from "./data.js";
+import { isOwnRun } from "./live.js";
+import { mapCanvas } from "./map.js";
+import { halt, state } from "./run_page.js";
+import { captionAt } from "./scene.js";
+import { askWhy } from "./why.js";
+
+export function showHead() {
   document.documentElement.lang = language.at ? "es" : "en";
   for (const e of all("[data-text]")) e.textContent = text(e.dataset.text);
   for (const e of all("[data-label]")) {
@@ -23,7 +33,7 @@ function showHead() {
 }
 
 /// What nodes keep, as it was at a bookmark.
-function showTables(tables) {
+export function showTables(tables) {
   element("tables").hidden = !tables.length;
   element("tables").replaceChildren(...tables.map(([title, columns, rows, notes]) => {
     const table = made("table");
@@ -48,7 +58,7 @@ function showTables(tables) {
   }));
 }
 
-function showExpected() {
+export function showExpected() {
   const rows = run.expected.map(([title, statement, verdict, outcome, , , decided], i) => {
     const says = made("span", "says", pick(title));
     if (pick(statement)) says.append(made("small", "", pick(statement)));
@@ -64,7 +74,7 @@ function showExpected() {
 }
 
 /// What is not decided yet has no verdict; what never is has its own at the end.
-function followExpected(t) {
+export function followExpected(t) {
   const items = element("expected").children;
   run.expected.forEach(([, , , , mark, asStated, decided], i) => {
     const known = t >= (decided >= 0 ? decided : run.until);
@@ -77,14 +87,14 @@ function followExpected(t) {
 }
 
 /// Faults that act, and what is not as it should be.
-function actingAt(t) {
+export function actingAt(t) {
   const acting = faults.filter((f) => f.begin <= t && t < f.end)
     .map((f) => "✕ " + pick(f.title) + (pick(f.scope) ? " · " + pick(f.scope) : ""));
   const wrong = conditions.filter(({ spans }) => spans.some(([begin, end]) => begin <= t && t < end));
   return [...acting, ...wrong.map(({ name }) => pick(name))].join(" · ");
 }
 
-function followActing(t) {
+export function followActing(t) {
   if (!state.playing) mapCanvas.setAttribute("aria-label", text("mapAbout", timeText(t), actingAt(t) || text("noFault")) + ". " + captionAt(t));
 }
 
@@ -95,14 +105,14 @@ function followActing(t) {
  * @param {boolean} [isPressed] for a button that has a state
  * @returns {HTMLButtonElement}
  */
-function buttonFor(className, words, onclick, isPressed) {
+export function buttonFor(className, words, onclick, isPressed) {
   const button = Object.assign(made("button", className, words), { type: "button", onclick });
   if (isPressed !== undefined) button.setAttribute("aria-pressed", String(isPressed));
   return button;
 }
 
 /// A row of a list that goes to its time.
-function row(className, at, words) {
+export function row(className, at, words) {
   const item = made("li", className), button = made("button");
   button.type = "button";
   button.append(...words);

@@ -1,11 +1,30 @@
 // A run that is changed in the page: by hand, by its settings, by its text. Each change is a whole new run.
 
+import { all, element } from "../shared/elements.js";
+import { hasEngine } from "../shared/engine_script.js";
+import { offerFile } from "../shared/files.js";
+import { language } from "../shared/language.js";
+import { awaitGivenRun, copyLink, keepInAddress, readLink } from "./address.js";
+import { showBuilder, tell } from "./build.js";
+import { followChart } from "./chart.js";
+import { pick, run, shortTime, text } from "./data.js";
+import { showOutcome } from "./outcome.js";
+import { play, showAll, state, takeRun } from "./run_page.js";
+import { showSetup } from "./setup.js";
+import { ask, engine } from "./simulator.js";
+import { beginSource } from "./source.js";
+import { beginStudy } from "./study.js";
+import { showTab } from "./tabs.js";
+import { beginTools } from "./tools.js";
+import { askWhy, askWhyLine, closeWhy, toggleRival } from "./why.js";
+/** @typedef {import("./simulator.js").Both} Both */
+
 /**
  * All that makes a run: the scenario as it came, and what was changed.
  * @typedef {{file: string, text: string, variant: string, sets: string[], seed: string, steps: object[], replaces: boolean}} Made
  */
 
-const live = {
+export const live = {
   /** @type {Made} */
   now: { file: "", text: "", variant: "", sets: [], seed: "", steps: [], replaces: false },
   /**
@@ -47,7 +66,7 @@ const live = {
 };
 
 /// Whether the reader has changed more of it than its seed or its variant.
-const isOwnRun = () => live.now.steps.length > 0 || live.now.sets.join() !== (live.first || live.now).sets.join() ||
+export const isOwnRun = () => live.now.steps.length > 0 || live.now.sets.join() !== (live.first || live.now).sets.join() ||
   live.now.text !== (live.first || live.now).text;
 
 /**
@@ -78,7 +97,7 @@ async function askRun(made) {
  * @param {Made} made
  * @returns {Promise<boolean>} whether it could
  */
-async function runAgain(made) {
+export async function runAgain(made) {
   const links = live.isOnlyInLink || made.text !== live.first.text;
   const unsaved = links || live.opened !== "";
   const answer = await askRun({ ...made, links, unsaved, language: language.at ? "es" : "en", at: Math.floor(state.t) });
@@ -107,7 +126,7 @@ async function runAgain(made) {
  * Questions about a run, and changes of it, come after it.
  * @returns {Promise<boolean>} whether there can be any
  */
-function prepare() {
+export function prepare() {
   engine.prepared = engine.prepared || askRun(live.now).then((answer) => {
     if (answer.isStopped) {
       complain(answer.trouble);
@@ -139,13 +158,13 @@ function offer(on) {
   followChart();
 }
 
-const isLive = () => !element("tabs").hidden;
+export const isLive = () => !element("tabs").hidden;
 
 /**
  * What is wrong, where one looks after a change.
  * @param {Both | undefined} words
  */
-function complain(words) {
+export function complain(words) {
   element("complaint").hidden = !words;
   for (const id of ["complaint", "text-problems"]) element(id).textContent = words ? pick(words) : "";
 }
@@ -154,7 +173,7 @@ function complain(words) {
  * Does this once all earlier changes are done.
  * @param {() => Promise<any>} work
  */
-function inTurn(work) {
+export function inTurn(work) {
   live.changing = live.changing.then(work, work);
   return live.changing;
 }
@@ -164,7 +183,7 @@ function inTurn(work) {
  * @param {(before: Made) => Partial<Made> | Promise<Partial<Made>>} change returns null to change nothing
  * @returns {Promise<boolean>} whether there is another run now
  */
-const change = (change) => inTurn(async () => {
+export const change = (change) => inTurn(async () => {
   const before = live.now;
   tell(null);
   const changes = (await prepare()) && (await change(before));
@@ -192,12 +211,12 @@ const goBack = (from, to) => inTurn(async () => {
   showBuilder();
 });
 
-function undo() {
+export function undo() {
   // A change that waits for the reader's consent is the last one.
   if (!element("patience").hidden) element("leave-it").click();
   else goBack(live.past, live.future);
 }
-const redo = () => goBack(live.future, live.past);
+export const redo = () => goBack(live.future, live.past);
 
 function stopRun() {
   live.patience = 0;
@@ -205,7 +224,7 @@ function stopRun() {
 }
 
 /// What the page has a simulator for.
-function beginLive() {
+export function beginLive() {
   const own = JSON.parse(document.getElementById("made").textContent);
   if (new URLSearchParams(location.hash.slice(1)).has("given")) return awaitGivenRun();
   if (!own.text || !hasEngine()) return;

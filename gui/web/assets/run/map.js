@@ -1,8 +1,24 @@
 // The canvas of the scene, and the messages on their way.
-const mapCanvas = element("map");
-const scene = new SceneView(mapCanvas), rivalScene = new SceneView(element("rival-map"));
 
-function takeMap() {
+import { colour, cross } from "../shared/canvas.js";
+import { element } from "../shared/elements.js";
+import { badgeSentence, closeBadge, openedNode } from "./badges.js";
+import { countUntil, CUT, nodes, pick, run, traffic } from "./data.js";
+import { showLegends } from "./legends.js";
+import { drawKind, nameKinds, showsKinds } from "./message_kinds.js";
+import { later } from "./run_page.js";
+import { MESSAGE_ON_LINE, roundedBox, ROUTINE_MESSAGE, routineSwitch, SceneView, spotOnRoute } from "./scene.js";
+import { fontFamily, lorry } from "./symbols.js";
+import { drawGesture } from "./tools.js";
+import { stepHere } from "./why.js";
+/** @typedef {import("./scene.js").CardBox} CardBox */
+/** @typedef {import("./scene.js").Spot} Spot */
+/** @typedef {import("./why.js").AnswerStep} AnswerStep */
+
+export const mapCanvas = element("map");
+export const scene = new SceneView(mapCanvas), rivalScene = new SceneView(element("rival-map"));
+
+export function takeMap() {
   closeBadge();
   Object.assign(scene, { data: run.scenes, traffic, film: undefined });
   document.body.classList.toggle("lacks-messages", run.messagesFrom > run.from || run.messagesUntil < run.until);
@@ -11,7 +27,7 @@ function takeMap() {
   routineSwitch.onchange = later;
 }
 
-function layOutMap() {
+export function layOutMap() {
   const before = scene.film;
   for (const view of [scene, rivalScene]) view.layOut();
   if (scene.film !== before) showLegends();
@@ -21,7 +37,7 @@ function layOutMap() {
  * @param {Spot} point
  * @returns {number} the node at it; -1 if there is none
  */
-function nodeAt(point) {
+export function nodeAt(point) {
   const isIn = (/** @type {CardBox} */ { x, y, width, height }) => x <= point.x && point.x <= x + width && y <= point.y && point.y <= y + height;
   return scene.boxes.findIndex((box) => box && isIn(box));
 }
@@ -49,7 +65,7 @@ function slowedMessages(view, t, least) {
 }
 
 /** @type {(view: SceneView, pen: CanvasRenderingContext2D, t: number, fade: number) => void} */
-function drawFlying(view, pen, t, fade) {
+export function drawFlying(view, pen, t, fade) {
   // A loss stays for 0.7 s of the viewer's time, and a fast message for 0.4 s.
   const least = Math.min((fade * 4) / 7, 5e6), slowed = slowedMessages(view, t, least);
   // Over the many small ones that wait behind them.
@@ -94,7 +110,7 @@ function drawFlying(view, pen, t, fade) {
  * Marks the nodes of a step, and draws its messages as named lines. One that does not arrive ends in a cross.
  * @type {(view: SceneView, pen: CanvasRenderingContext2D, step: AnswerStep) => void}
  */
-function drawStep(view, pen, step) {
+export function drawStep(view, pen, step) {
   const PIECES = 60, labels = new Map();
   view.outline(pen, step.nodes);
   for (const [from, to, arrives, name] of step.ways) {
@@ -120,7 +136,7 @@ function drawStep(view, pen, step) {
   }
 }
 
-function drawMap(t, fade) {
+export function drawMap(t, fade) {
   if (!scene.width) return;
   element("no-messages").hidden = run.messagesFrom <= t && t <= run.messagesUntil;
   mapCanvas.title = openedNode < 0 ? "" : badgeSentence(openedNode, t) || nodes[openedNode].name;

@@ -1,5 +1,11 @@
 // Kinds of messages: each has a colour and a shape, those of the window.
 
+import { colour } from "../shared/canvas.js";
+import { element } from "../shared/elements.js";
+import { kindCounts, nodes, pick, run } from "./data.js";
+import { legendItem } from "./legends.js";
+import { state } from "./run_page.js";
+
 /** Corners towards the target, of a triangle, a dart, a kite and a house. */
 const kindShapes = [
   [[1, 0], [-0.8, 0.75], [-0.8, -0.75]],
@@ -12,7 +18,7 @@ const kindShapes = [
  * @param {CanvasRenderingContext2D} pen
  * @param {number} kind its position among the run's names of messages
  */
-function drawKind(pen, kind, x, y, angle, size) {
+export function drawKind(pen, kind, x, y, angle, size) {
   const sin = Math.sin(angle) * size, cos = Math.cos(angle) * size;
   pen.beginPath();
   for (const [ahead, aside] of kindShapes[Math.floor(kind / 8) % kindShapes.length])
@@ -26,9 +32,9 @@ function drawKind(pen, kind, x, y, angle, size) {
 }
 
 /// In a crowd messages are dots.
-const showsKinds = () => nodes.length <= 40;
+export const showsKinds = () => nodes.length <= 40;
 
-const kinds = {
+export const kinds = {
   /** Those that have stood on the map since the run was played, or stand there. */
   seen: new Set(),
   /** What the legend names. */
@@ -41,7 +47,7 @@ const kinds = {
  * Names the messages that are on the map, the most frequent first: there is a line for them.
  * @param {Set<number>} now
  */
-function nameKinds(now) {
+export function nameKinds(now) {
   if (!state.playing) kinds.seen.clear();
   for (const kind of now) kinds.seen.add(kind);
   const all = [...kinds.seen].sort((a, b) => kindCounts[b] - kindCounts[a]).slice(0, kinds.most), named = all.join();

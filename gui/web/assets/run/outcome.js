@@ -1,29 +1,38 @@
 // The line above the time bar that says how the whole run ends.
 
+import { element, made } from "../shared/elements.js";
+import { showBuilder } from "./build.js";
+import { pick, run, stops, text } from "./data.js";
+import { isLive } from "./live.js";
+import { isShown, seenUntil } from "./quiz.js";
+import { later } from "./run_page.js";
+import { sentence } from "./story.js";
+/** @typedef {import("./simulator.js").Both} Both */
+
 /** The result, the future of the time bar and the strategies would answer such a question. */
-const isQuestionOpen = () => stops.some((stop) => stop.question?.right && !hasSeenAll() && !isShown(stop, seenUntil.get(run.fingerprint) ?? 0));
+export const isQuestionOpen = () => stops.some((stop) => stop.question?.right && !hasSeenAll() && !isShown(stop, seenUntil.get(run.fingerprint) ?? 0));
 const hasSeenAll = () => seenUntil.get(run.fingerprint) >= run.until;
 
 /** Answers that come later are marked as given afterwards. */
-function revealOutcome() {
+export function revealOutcome() {
   seenUntil.set(run.fingerprint, run.until);
   later();
 }
 
 /** @type {(words: string) => string} */
-const capitalised = (words) => words.charAt(0).toUpperCase() + words.slice(1);
+export const capitalised = (words) => words.charAt(0).toUpperCase() + words.slice(1);
 
 /**
  * @param {{lead: Both, rest: Both, isBad: number}} result
  * @returns {(HTMLElement | string)[]}
  */
-function resultWords({ lead, rest, isBad }) {
+export function resultWords({ lead, rest, isBad }) {
   const first = made("b", isBad ? "bad" : "");
   first.append(sentence("", capitalised(pick(lead)) + "."));
   return pick(rest) ? [first, " ", sentence("", capitalised(pick(rest)) + ".")] : [first];
 }
 
-function showOutcome() {
+export function showOutcome() {
   const hides = isQuestionOpen();
   element("whole-run").hidden = !run.result;
   // A lesson may contain a mistake on purpose.
@@ -34,7 +43,7 @@ function showOutcome() {
   element("outcome").replaceChildren(...(hides || !run.result ? [made("span", "dim", text("outcomeLater"))] : resultWords(run.result)));
 }
 
-function followOutcome() {
+export function followOutcome() {
   if (element("show-outcome").hidden !== isQuestionOpen()) return;
   showOutcome();
   showBuilder();

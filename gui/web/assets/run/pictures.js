@@ -1,5 +1,19 @@
 // The dialog that shows and saves a picture: the scene, the sequence diagram, the chart or the animation.
 
+import { colour } from "../shared/canvas.js";
+import { all, element, made } from "../shared/elements.js";
+import { offerFile } from "../shared/files.js";
+import { svgAddress, themedPicture } from "./chart.js";
+import { nodes, pick, run, text } from "./data.js";
+import { inTurn, isLive, prepare } from "./live.js";
+import { mapCanvas } from "./map.js";
+import { isQuestionOpen } from "./outcome.js";
+import { play, state } from "./run_page.js";
+import { captionAt } from "./scene.js";
+import { ask } from "./simulator.js";
+import { why } from "./why.js";
+/** @typedef {import("./simulator.js").Both} Both */
+
 /** Counts the requests, so that a late answer replaces no newer picture. */
 let picturesAsked = 0;
 
@@ -8,7 +22,7 @@ let picturesAsked = 0;
  * @param {string} kind
  * @param {string} format "svg" or "png"
  */
-async function savePicture(drawing, kind, format) {
+export async function savePicture(drawing, kind, format) {
   const DOTS = 2, SLIDE_SHAPE = 16 / 9, name = run.scenario.split("/").pop() + "-" + kind;
   if (format === "svg") return offerFile(name + ".svg", pick(drawing.svg), "image/svg+xml");
   const image = Object.assign(new Image(), { src: svgAddress(pick(drawing.svg)) });
@@ -41,7 +55,7 @@ async function drawingOf(kind) {
 }
 
 /** @param {string} kind */
-async function openPicture(kind) {
+export async function openPicture(kind) {
   const number = ++picturesAsked, has = { scene: true, diagram: run.diagram || isLive(), chart: run.chart, animation: isLive() };
   play(false);
   if (!element("diagram").open) element("diagram-excerpt").reset(), element("diagram").showModal();
@@ -63,7 +77,7 @@ async function openPicture(kind) {
   if (number === picturesAsked) show(drawing);
 }
 
-function beginPictures() {
+export function beginPictures() {
   for (const button of all("[data-picture]")) button.addEventListener("click", () => openPicture(button.dataset.picture));
   element("open-picture").addEventListener("click", () => openPicture("scene"));
   element("open-diagram").addEventListener("click", () => openPicture("diagram"));

@@ -1,13 +1,22 @@
 // What is to be seen where the run stands, and the question that is asked there.
+
+import { element, made } from "../shared/elements.js";
+import { firstRun, keepAnswers, recallAnswers, saveAnswers } from "./answers.js";
+import { pick, run, shortTime, stops, text } from "./data.js";
+import { course } from "./lesson_page.js";
+import { showTables } from "./lists.js";
+import { given, guesses, isRight, isShown, revealed, seenUntil, verdictOn, wordsOf } from "./quiz.js";
+import { draw, layOut, stopsReached } from "./run_page.js";
+
 const answerField = element("number");
 /// The stop whose question is on the page.
 let asked = null;
 /// What was typed last, if it answers nothing: an earlier answer stays.
 let refused = "";
 
-const stopHere = () => stops[stopsReached() - 1];
+export const stopHere = () => stops[stopsReached() - 1];
 
-function showQuestion(stop) {
+export function showQuestion(stop) {
   asked = stop;
   refused = "";
   element("question").hidden = !stops.length;
@@ -87,7 +96,7 @@ function put(id, { says, is }) {
   if (says) bringIntoSight(e);
 }
 
-function followQuestion(t) {
+export function followQuestion(t) {
   const stop = stopHere();
   const isAsking = Boolean(course && stop?.question) && t <= stop.at;
   if (document.body.classList.contains("asking") !== isAsking) {
@@ -107,7 +116,7 @@ function followQuestion(t) {
   element("reveal").hidden = !stop.question.right || isShown(stop, t);
 }
 
-function beginQuestion() {
+export function beginQuestion() {
   if (!course) recallAnswers();
   element("hand-in").addEventListener("click", saveAnswers);
   element("typed").addEventListener("submit", (event) => {

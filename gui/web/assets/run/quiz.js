@@ -1,13 +1,15 @@
 // What was answered, and whether it is right.
 
+import { pick, text } from "./data.js";
+
 /// By the stop's place in the lesson, so that they outlive a change of the run: the position of what was chosen, or the
 /// number as it was typed.
-const guesses = new Map();
-const revealed = new Set();
+export const guesses = new Map();
+export const revealed = new Set();
 /// By the same, for whoever corrects them: the run and its question, and whether the answer was in sight already.
-const given = new Map();
+export const given = new Map();
 /// By run, how far it was seen.
-const seenUntil = new Map();
+export const seenUntil = new Map();
 
 /**
  * Reads "1 200", "3,5 %", "2 min 30 s" or "1:30", with the grammar of sim/report/typed_answer.cpp.
@@ -36,7 +38,7 @@ function readNumber(typed, mark, units) {
  * @param {{units?: Record<string, number>, bare?: string}} question version 0.1.0 stored `bare`, and units with capitals
  * @returns {number[]}
  */
-function readingsOf(guess, { units: written = {}, bare = "" }) {
+export function readingsOf(guess, { units: written = {}, bare = "" }) {
   const units = new Map(Object.entries({ "": written[bare] || 1, ...written }).map(([word, factor]) => [word.toLowerCase(), factor]));
   const plain = guess.replace(/[A-Z]/g, (letter) => letter.toLowerCase()).replace(/[\t\u00a0\u2009\u202f]/g, " ")
     .replace(/\u2019/g, "'").replace(/\u2212/g, "-").trim();
@@ -46,24 +48,24 @@ function readingsOf(guess, { units: written = {}, bare = "" }) {
 }
 
 /// Nothing if it is no answer to what is asked.
-function isRight({ question }, guess) {
+export function isRight({ question }, guess) {
   if (typeof guess === "number") return guess === question.offer;
   const values = readingsOf(guess, question);
   return values.length ? values.some((value) => question.least <= value && value <= question.most) : undefined;
 }
 
 /// The run shows the answer from a time on. What can be seen at once is asked all the same.
-function isShown(stop, t) {
+export function isShown(stop, t) {
   const { shown } = stop.question;
   return revealed.has(stop.place) || t > shown || (t === shown && (shown > stop.at || guesses.has(stop.place)));
 }
 
-function wordsOf(stop, guess) {
+export function wordsOf(stop, guess) {
   return typeof guess === "number" ? pick(stop.question.offers[guess]) : guess;
 }
 
 /// A sentence on an answer, and whether it is right.
-function verdictOn(stop) {
+export function verdictOn(stop) {
   const guess = guesses.get(stop.place), right = pick(stop.question.right);
   return isRight(stop, guess) ? { says: text("right", right), is: "good" }
     : { says: text("wrong", wordsOf(stop, guess), right), is: "bad" };

@@ -1,6 +1,18 @@
 // The end of a lesson: each question with the given and the true answer, the explanation, and what comes next.
 
-const areResultsOpen = () => !element("results").hidden;
+import { element, made } from "../shared/elements.js";
+import { withMarkup } from "../shared/markup.js";
+import { firstRun, saveAnswers } from "./answers.js";
+import { pick, run, stops, text } from "./data.js";
+import { withoutQuestion } from "./kept_answers.js";
+import { afterLesson, courseLink, courseText, isTrySeen, keepWork, lesson, nextRun, ownRun, progress, showCourse } from "./lesson_page.js";
+import { startOfNextRun, startPage, summaryOfLesson } from "./lesson_page.js";
+import { given, isRight, readingsOf, seenUntil, wordsOf } from "./quiz.js";
+import { halt, layOut, showDetails } from "./run_page.js";
+import { showTab } from "./tabs.js";
+import { closeWhy } from "./why.js";
+
+export const areResultsOpen = () => !element("results").hidden;
 
 /**
  * @param {string} tag
@@ -8,7 +20,7 @@ const areResultsOpen = () => !element("results").hidden;
  * @param {(Node | string | false)[]} children those that are false or empty are left out
  * @returns {HTMLElement}
  */
-function resultPart(tag, className, children) {
+export function resultPart(tag, className, children) {
   const part = made(tag, className);
   for (const child of children) if (child) part.append(child);
   return part;
@@ -106,7 +118,7 @@ function conclusionParts() {
     exercise && titledPart("exercise", "exercise", [exercise]), reading.length > 0 && titledPart("reading", "", [resultPart("ul", "", reading)])];
 }
 
-function showResults() {
+export function showResults() {
   const isAfterTry = lesson.tries.some((_, at) => isTrySeen(at)), after = withMarkup("div", "", ownRun.after);
   const heading = pick(ownRun.heading) || (isAfterTry && courseText("firstRun"));
   const onward = nextRun && titledPart("upNext", "onward", [
@@ -118,7 +130,7 @@ function showResults() {
 }
 
 /** @param {boolean} on */
-function openResults(on) {
+export function openResults(on) {
   if (on === areResultsOpen()) return;
   if (on) {
     showTab("watch");

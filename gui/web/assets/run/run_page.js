@@ -1,7 +1,35 @@
 // Time: the playhead, its buttons and keys.
+
+import { palette } from "../shared/canvas.js";
+import { all, element, made } from "../shared/elements.js";
+import { language } from "../shared/language.js";
+import { beginBadges, closeBadge, openedNode } from "./badges.js";
+import { showBuilder } from "./build.js";
+import { followChart, showChart } from "./chart.js";
+import { countUntil, happened, happenedTimes, length, run, spanText, stops, stopTimes, takeData, text, timeText, traffic } from "./data.js";
+import { drawLanes, lanes, lanesCanvas, lanesScroll, layOutLanes, stackSteps, timeAt } from "./lanes.js";
+import { showLegends, toggleSigns } from "./legends.js";
+import { beginCourse, course, followCourse, leaveRun, onwardWords, progress, showCourse } from "./lesson_page.js";
+import { followActing, followExpected, showExpected, showHead } from "./lists.js";
+import { beginLive, isOwnRun, live, redo, undo } from "./live.js";
+import { drawMap, layOutMap, mapCanvas, takeMap } from "./map.js";
+import { followOutcome, revealOutcome, showOutcome } from "./outcome.js";
+import { beginPictures } from "./pictures.js";
+import { beginQuestion, followQuestion, showQuestion, stopHere } from "./question.js";
+import { seenUntil } from "./quiz.js";
+import { areResultsOpen, openResults } from "./results.js";
+import { sayWhere } from "./screen_reader.js";
+import { showSetup } from "./setup.js";
+import { beginStory, followStory, goToLine, layOutStory, lineAt, showStory } from "./story.js";
+import { showStudy } from "./study.js";
+import { beginTabs, isBuilding, showMenu, showTab } from "./tabs.js";
+import { beginBar, followBar, showBar, takeBar } from "./time_bar.js";
+import { gesture, SELECT_TOOL, takeTool } from "./tools.js";
+import { askWhyLine, closeWhy, goToStep, showWhy, why } from "./why.js";
+
 const speeds = [0.001, 0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 30, 60, 300, 3600];
 /// nth: of several stops at one moment, how many are behind the one that is shown.
-const state = { t: 0, nth: 0, playing: false, speed: 1, last: 0, waits: false, hops: 0 };
+export const state = { t: 0, nth: 0, playing: false, speed: 1, last: 0, waits: false, hops: 0 };
 /// Who wants no motion sees the run from happening to happening, each for as long as it takes to read.
 const still = matchMedia("(prefers-reduced-motion: reduce)");
 const READING_TIME = 2500;
@@ -11,28 +39,28 @@ function moveTo(t, nth = t === state.t ? state.nth : 0) {
   state.nth = nth;
 }
 
-function go(t, nth) {
+export function go(t, nth) {
   moveTo(Math.max(run.from, Math.min(run.until, t)), nth);
   later();
 }
 
-function halt(t, nth) {
+export function halt(t, nth) {
   play(false);
   go(t, nth);
 }
 
 /// How many stops the playhead has reached. Those of one moment come one after the other.
-function stopsReached() {
+export function stopsReached() {
   const before = countUntil(stopTimes, Math.ceil(state.t) - 1);
   return Math.min(countUntil(stopTimes, state.t), before + state.nth + 1);
 }
 
-function haltAt(stop) {
+export function haltAt(stop) {
   halt(stop.at, stops.indexOf(stop) - stopTimes.indexOf(stop.at));
 }
 
 /// Draws soon, and once however often it is asked.
-function later() {
+export function later() {
   if (state.waits) return;
   state.waits = true;
   requestAnimationFrame((now) => {
@@ -63,7 +91,7 @@ function hop() {
   later();
 }
 
-function draw() {
+export function draw() {
   const t = state.t;
   seenUntil.set(run.fingerprint, Math.max(seenUntil.get(run.fingerprint) ?? 0, t));
   element("clock").textContent = timeText(t);
@@ -108,7 +136,7 @@ function followButtons() {
   if (element("next-stop").textContent !== words) element("next-stop").textContent = words;
 }
 
-function play(on) {
+export function play(on) {
   if (on && state.t >= run.until && !stops[stopsReached()]) moveTo(run.from);
   state.playing = on;
   state.last = performance.now();
@@ -120,7 +148,7 @@ function play(on) {
 }
 
 /// From happening to happening, also within an instant.
-function step(by) {
+export function step(by) {
   if (why.steps.length) return goToStep(why.step + by);
   const now = lineAt(state.t), next = by > 0 ? now + 1 : happenedTimes[now] < Math.floor(state.t) ? now : now - 1;
   if (happened[next]) goToLine(next);
@@ -133,7 +161,7 @@ function setSpeed(speed) {
 }
 
 /// All that has words or comes of the run: after another run, or in another language.
-function showAll() {
+export function showAll() {
   showHead();
   if (course) showCourse();
   showExpected();
@@ -160,7 +188,7 @@ function setLanguage(at) {
 }
 
 /// The lesson alone, or with it all else that the page has of the run.
-function showDetails(on) {
+export function showDetails(on) {
   document.body.classList.toggle("details", on);
   document.body.classList.toggle("lesson", !on);
   element("details").setAttribute("aria-pressed", String(on));
@@ -194,7 +222,7 @@ function chooseSpan() {
   lanes.span = inSight(length) <= 800 ? length : fitting.length ? fitting[fitting.length - 1] : spanChoices[0] || length;
 }
 
-function layOut() {
+export function layOut() {
   palette.clear();
   lanes.drawn = "";
   showBar();
@@ -254,7 +282,7 @@ function press(event) {
   keys[key]();
 }
 
-function chooseSpeed() {
+export function chooseSpeed() {
   // The run lasts about a minute and a half; each speed is one of the list.
   const wanted = length / 90e6;
   setSpeed(speeds.reduce((best, s) => (Math.abs(Math.log(s / wanted)) < Math.abs(Math.log(best / wanted)) ? s : best)));
@@ -283,7 +311,7 @@ function beginButtons() {
 }
 
 /// Shows a run: the page's own, or another in its place, from where it says on.
-function takeRun(data) {
+export function takeRun(data) {
   takeData(data);
   takeBar();
   takeMap();

@@ -1,8 +1,20 @@
 // Paints the shapes that gui/model/scene has laid out, as gui/web/pages/run_page_scene.cpp writes them. Lengths are in tenths of a unit.
+
+import { colour, penOf } from "../shared/canvas.js";
+import { element } from "../shared/elements.js";
+import { openedNode } from "./badges.js";
+import { countUntil, pick, rows, run, Traffic } from "./data.js";
+import { legendItem } from "./legends.js";
+import { drawFlying, drawStep, scene } from "./map.js";
+import { state } from "./run_page.js";
+import { fontFamily } from "./symbols.js";
+import { isBuilding } from "./tabs.js";
+/** @typedef {import("./why.js").AnswerStep} AnswerStep */
+
 const BOX_SHAPE = 0, TEXT_SHAPE = 1, ICON_SHAPE = 2, CURVE_SHAPE = 4, CARD_DEPTH = 2;
-const MOST_LEGEND_ENTRIES = 6;
-const ROUTINE_MESSAGE = "1", MESSAGE_ON_LINE = "3";
-const routineSwitch = element("routine");
+export const MOST_LEGEND_ENTRIES = 6;
+export const ROUTINE_MESSAGE = "1", MESSAGE_ON_LINE = "3";
+export const routineSwitch = element("routine");
 
 /** @typedef {{x: number, y: number}} Spot */
 /** @typedef {{x: number, y: number, width: number, height: number}} CardBox */
@@ -12,7 +24,7 @@ const routineSwitch = element("routine");
 const OF_ALL_NODES = -2, DIMMED = 0.42;
 
 /** One run on one canvas. */
-class SceneView {
+export class SceneView {
   /** @param {HTMLCanvasElement} canvas */
   constructor(canvas) {
     this.canvas = canvas;
@@ -133,7 +145,7 @@ class SceneView {
   }
 }
 
-const captionAt = (/** @type {number} */ t) => (scene.film ? pick(run.scenes.texts[run.scenes.captions[Math.max(0, countUntil(run.scenes.times, t) - 1)]]) : "");
+export const captionAt = (/** @type {number} */ t) => (scene.film ? pick(run.scenes.texts[run.scenes.captions[Math.max(0, countUntil(run.scenes.times, t) - 1)]]) : "");
 
 const paintOf = (/** @type {number} */ paint) => (run.scenes.paints[paint] ? colour("--paint-" + run.scenes.paints[paint]) : "transparent");
 
@@ -142,7 +154,7 @@ const paintOf = (/** @type {number} */ paint) => (run.scenes.paints[paint] ? col
  * @param {number} radius
  * @returns {Path2D}
  */
-function roundedBox({ x, y, width, height }, radius) {
+export function roundedBox({ x, y, width, height }, radius) {
   const path = new Path2D(), corners = [[x + width, y], [x + width, y + height], [x, y + height], [x, y]];
   path.moveTo(x + width / 2, y);
   corners.forEach(([cx, cy], i) => path.arcTo(cx, cy, corners[(i + 1) % 4][0], corners[(i + 1) % 4][1], Math.max(0, radius)));
@@ -224,7 +236,7 @@ function paintShape(pen, [kind, , , , ink, x, y, width, height, ...rest], icons,
  * @param {number} margin the least distance from both ends, in pixels
  * @returns {Spot & {angle: number}}
  */
-function spotOnRoute(points, share, margin) {
+export function spotOnRoute(points, share, margin) {
   const pieces = points.slice(1).map((p, i) => Math.hypot(p.x - points[i].x, p.y - points[i].y));
   const whole = pieces.reduce((sum, piece) => sum + piece), edge = Math.min(margin, whole / 2);
   let left = edge + share * (whole - 2 * edge), i = 0;
@@ -234,7 +246,7 @@ function spotOnRoute(points, share, margin) {
 }
 
 /** @returns {HTMLElement[]} */
-function sceneLegend() {
+export function sceneLegend() {
   return scene.film.legend.map((/** @type {any[]} */ [words, ...shapes]) => legendItem((/** @type {CanvasRenderingContext2D} */ pen) => {
     pen.scale(0.1, 0.1);
     for (const shape of shapes) paintShape(pen, shape, run.scenes.icons);

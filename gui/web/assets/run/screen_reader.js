@@ -1,8 +1,19 @@
 // What a screen reader says by itself: where the run stands, once it stands still. While it plays there is
 // silence, but for verdicts on answers, which the page's own elements announce.
+
+import { element } from "../shared/elements.js";
+import { badgeSentence, openedNode } from "./badges.js";
+import { happened, nodes, pick, stopTimes, timeText } from "./data.js";
+import { actingAt } from "./lists.js";
+import { stopHere } from "./question.js";
+import { state } from "./run_page.js";
+import { captionAt } from "./scene.js";
+import { lineAt, spoken, toldAt } from "./story.js";
+import { stepHere } from "./why.js";
+
 let silence = 0;
 
-function sayWhere(t) {
+export function sayWhere(t) {
   clearTimeout(silence);
   if (state.playing) return;
   silence = setTimeout(() => {

@@ -1,12 +1,17 @@
 // What a run is made with: its variant, its settings and its seed.
 
+import { element, made, renew } from "../shared/elements.js";
+import { hidesAhead, pick, shortTime, text } from "./data.js";
+import { change, live } from "./live.js";
+import { isQuestionOpen } from "./outcome.js";
+
 /**
  * A labelled field.
  * @param {string} words
  * @param {HTMLElement} field
  * @param {string} [help]
  */
-function labelled(words, field, help) {
+export function labelled(words, field, help) {
   const label = made("label", "setting", undefined);
   label.append(made("span", "", words), field);
   if (help) label.title = help;
@@ -18,7 +23,7 @@ function labelled(words, field, help) {
  * @param {string} value
  * @param {(value: string) => void} chosen
  */
-function chooser(options, value, chosen) {
+export function chooser(options, value, chosen) {
   const select = document.createElement("select");
   select.append(...options.map(([is, words]) => new Option(words, is, false, is === value)));
   select.addEventListener("change", () => chosen(select.value));
@@ -29,7 +34,7 @@ function chooser(options, value, chosen) {
  * @param {string} value
  * @param {(value: string) => void} typed
  */
-function typedField(value, typed) {
+export function typedField(value, typed) {
   const field = document.createElement("input");
   field.type = "text";
   field.value = value;
@@ -59,7 +64,7 @@ function settingOf(param) {
 }
 
 /** The header has the first settings, and the menu has the others. */
-function showSetup() {
+export function showSetup() {
   const { setup } = live, fields = setup ? setup.params.map(settingOf) : [];
   if (setup?.variants.length) {
     const variants = setup.variants.map(([name, title, about]) => [name, pick(title) + (pick(about) && !hidesAhead ? " · " + pick(about) : "")]);
@@ -75,7 +80,7 @@ const roomForSettings = matchMedia("(min-width: 1200px) and (min-height: 561px)"
 roomForSettings.addEventListener("change", showSetup);
 
 /// The lines in which the run before and this one are not the same.
-function showDifference() {
+export function showDifference() {
   const { difference } = live;
   element("difference").hidden = !difference;
   if (!difference) return;
@@ -91,4 +96,4 @@ function showDifference() {
   }));
 }
 
-const untouched = { variant: "", sets: [], seed: "", steps: [], replaces: false };
+export const untouched = { variant: "", sets: [], seed: "", steps: [], replaces: false };

@@ -1,5 +1,9 @@
 // The simulator itself, where the page brought it: in a worker, so that the page never freezes.
 
+import { element } from "../shared/elements.js";
+import { engineAddress } from "../shared/engine_script.js";
+import { run, shortTime, text } from "./data.js";
+
 /** @typedef {[string, string]} Both English and Spanish. */
 
 /** @type {string} Where the workers' script is kept, once it is loaded. */
@@ -61,9 +65,9 @@ class Simulator {
 }
 
 /** The second one makes the many runs of Build and Compare, so that no edit waits for them. */
-const engine = new Simulator(followWork), batchEngine = new Simulator(() => {});
+export const engine = new Simulator(followWork), batchEngine = new Simulator(() => {});
 /** @type {Simulator["ask"]} */
-const ask = (question) => engine.ask(question);
+export const ask = (question) => engine.ask(question);
 
 /**
  * Work that takes longer than a moment, or that is seen to be going to, says how long, and can be stopped.

@@ -1,5 +1,13 @@
 // The editor for the scenario's text, and files that the user opens or drops.
 
+import { numberLines } from "../shared/editor.js";
+import { element } from "../shared/elements.js";
+import { textOfFile } from "../shared/links.js";
+import { showOpened } from "./address.js";
+import { fill, run } from "./data.js";
+import { change, complain, inTurn, live, runAgain } from "./live.js";
+import { untouched } from "./setup.js";
+
 /** Unit: megabytes. */
 const LARGEST_SCENARIO = 8;
 
@@ -7,7 +15,7 @@ const LARGEST_SCENARIO = 8;
  * Opens the editor, at the line of the last error if there is one.
  * @param {string} file
  */
-function editFile(file) {
+export function editFile(file) {
   const LINES_ABOVE = 5, field = element("text"), lines = field.value.split("\n"), line = live.wrongLine;
   element("text-name").textContent = file;
   element("source").showModal();
@@ -38,7 +46,7 @@ async function takeFile(file) {
   await runText(file.name);
 }
 
-function beginSource() {
+export function beginSource() {
   element("text").addEventListener("input", () => numberLines(element("text")));
   element("run-text").addEventListener("click", () => runText(element("text-name").textContent));
   element("edit-text").addEventListener("click", () => editFile(live.wrongLine ? element("text-name").textContent : live.now.file));

@@ -1,4 +1,10 @@
 // What happened, in sentences with their reasons.
+
+import { element, made } from "../shared/elements.js";
+import { countUntil, happened, happenedTimes, hidesAhead, pick, shortTime, text } from "./data.js";
+import { row } from "./lists.js";
+import { halt } from "./run_page.js";
+
 const story = element("happened");
 /// How many sentences have come about, as the page shows it, and which of them is marked.
 let told = null, marked = -1;
@@ -6,12 +12,12 @@ let told = null, marked = -1;
 let wanted = -1;
 
 /// The sentence where the run stands: the last one, or the one of its instant that is wanted; -1 before the first.
-function lineAt(t) {
+export function lineAt(t) {
   const last = countUntil(happenedTimes, t) - 1;
   return wanted >= 0 && wanted <= last && happenedTimes[wanted] === Math.floor(t) ? wanted : last;
 }
 
-function goToLine(line) {
+export function goToLine(line) {
   wanted = line;
   halt(happenedTimes[line]);
 }
@@ -27,17 +33,17 @@ const storySigns = ["", "✕ ", "↺ ", "▸ "], storyClasses = ["", "fault", "r
 const withWholeQuantities = (words) => words.split(/(\d (?:%|[mµn]?s|min|h|[kMG]?(?:i?B|bit))(?!\p{L}))/u).map((part, i) => (i % 2 ? made("span", "quantity", part) : part));
 
 /// A sentence whose names of nodes stand between marks: they become chips, and need no quotation marks.
-function sentence(className, words) {
+export function sentence(className, words) {
   const e = made("span", className);
   e.append(...words.split(/\x0e«?([^»\x0f]*)»?\x0f/).flatMap((part, i) => (i % 2 ? made("b", "name", part) : withWholeQuantities(part))));
   return e;
 }
 
 /// The same for a voice.
-const spoken = (words) => words.replace(/[\x0e\x0f«»]/g, "");
+export const spoken = (words) => words.replace(/[\x0e\x0f«»]/g, "");
 
 /// What a line says at a time: while it still happens, nothing that lies ahead.
-const toldAt = (line, t) => (line.at <= t && line.soFar.find(({ until }) => t < until)) || line;
+export const toldAt = (line, t) => (line.at <= t && line.soFar.find(({ until }) => t < until)) || line;
 
 function saysOf({ sign }, { says, because }) {
   const e = sentence("says", storySigns[sign] + pick(says));
@@ -57,7 +63,7 @@ function growStory(t) {
   return grown.includes(true);
 }
 
-function showStory() {
+export function showStory() {
   told = null;
   marked = wanted = -1;
   story.replaceChildren(...happened.map((line) => {
@@ -87,7 +93,7 @@ function markLine(line) {
 
 /// The last thing that has happened is marked and in sight. What lies ahead is dim, or is not there where the
 /// scenario asks for it.
-function followStory(t) {
+export function followStory(t) {
   const past = countUntil(happenedTimes, t), line = lineAt(t);
   const hasGrown = growStory(t), isElsewhere = told !== past || marked !== line;
   if (!isElsewhere && !hasGrown) return;
@@ -105,7 +111,7 @@ function followStory(t) {
 }
 
 /// There is more or less room for it.
-function layOutStory() {
+export function layOutStory() {
   if (marked >= 0) keepInSight(story.children[marked]);
 }
 
@@ -114,7 +120,7 @@ function keepInSight(item) {
   if (here.top < list.top || here.bottom > list.bottom) story.scrollTop += here.bottom - list.bottom + 4;
 }
 
-function beginStory() {
+export function beginStory() {
   new ResizeObserver(layOutStory).observe(story);
   story.addEventListener("keydown", (event) => {
     const by = { ArrowDown: "nextElementSibling", ArrowUp: "previousElementSibling" }[event.key];

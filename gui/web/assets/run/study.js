@@ -1,5 +1,19 @@
 // The tab Compare: one setting with several values, over many seeds.
 
+import { element, made, renew } from "../shared/elements.js";
+import { build } from "./build.js";
+import { themedPicture } from "./chart.js";
+import { pick, text } from "./data.js";
+import { buttonFor } from "./lists.js";
+import { complain, live } from "./live.js";
+import { capitalised, revealOutcome } from "./outcome.js";
+import { savePicture } from "./pictures.js";
+import { resultPart } from "./results.js";
+import { ask, batchEngine } from "./simulator.js";
+import { spoken } from "./story.js";
+import { showTab } from "./tabs.js";
+/** @typedef {import("./live.js").Made} Made */
+
 const study = {
   /** @type {Made} The scenario of `settings`. */
   of: null,
@@ -21,7 +35,7 @@ function showSetting(isNew) {
   if (isNew) element("study-values").value = values;
 }
 
-async function showStudy() {
+export async function showStudy() {
   if (document.body.dataset.tab !== "compare") return;
   const { now } = live, list = element("study-setting"), before = list.value;
   if (study.of !== now) {
@@ -92,7 +106,7 @@ async function runStudy() {
   else if (!answer.columns.length) status.textContent = text("nothingMeasured");
 }
 
-function beginStudy() {
+export function beginStudy() {
   element("study-setting").addEventListener("change", () => showSetting(true));
   element("study-stop").addEventListener("click", () => batchEngine.cancel());
   element("study-form").addEventListener("submit", (event) => {

@@ -1,7 +1,10 @@
 // Large messages, and the signs of groups in the lanes.
 
+import { colour } from "../shared/canvas.js";
+import { sizeText } from "./data.js";
+
 /// A large message with its middle here; ten times as many bytes are half as long again.
-function lorry(pen, x, y, angle, bytes) {
+export function lorry(pen, x, y, angle, bytes) {
   const long = 44 + 16 * Math.log10(bytes / 1e5), high = 20, cabin = 10, front = Math.cos(angle) < 0 ? -1 : 1;
   pen.save();
   pen.translate(x, y);
@@ -29,11 +32,11 @@ function lorry(pen, x, y, angle, bytes) {
 
 /// Okabe and Ito's colours, which people with any colour vision tell apart; each has its own shape too.
 const viewColours = ["#0072b2", "#e69f00", "#009e73", "#cc79a7", "#56b4e9", "#d55e00", "#8c6bb1", "#7f7f7f"];
-const viewColour = (view) => (view < 0 ? colour("--down") : viewColours[view % viewColours.length]);
+export const viewColour = (view) => (view < 0 ? colour("--down") : viewColours[view % viewColours.length]);
 
 /// The outline of a view's shape: a circle, a square, a triangle, a diamond, a pentagon, a star, a triangle on its
 /// tip, a cross.
-function shapePath(pen, view, x, y, r) {
+export function shapePath(pen, view, x, y, r) {
   // Eight colours in eight shapes each: 64 groups can be told apart.
   const kind = view < 0 ? 0 : (view + Math.floor(view / 8)) % 8;
   pen.beginPath();
@@ -56,4 +59,4 @@ function shapePath(pen, view, x, y, r) {
   pen.closePath();
 }
 
-const fontFamily = getComputedStyle(document.body).fontFamily;
+export const fontFamily = getComputedStyle(document.body).fontFamily;

@@ -1,9 +1,16 @@
 // The header: the tabs Watch, Build and Compare, and the menu.
 
-const isBuilding = () => document.body.dataset.tab === "build";
+import { all, element } from "../shared/elements.js";
+import { showBuilder } from "./build.js";
+import { play, showDetails } from "./run_page.js";
+import { batchEngine } from "./simulator.js";
+import { showStudy } from "./study.js";
+import { closeWhy } from "./why.js";
+
+export const isBuilding = () => document.body.dataset.tab === "build";
 
 /** @param {string} tab */
-function showTab(tab) {
+export function showTab(tab) {
   if (tab === document.body.dataset.tab) return;
   document.body.dataset.tab = tab;
   for (const button of all("#tabs button")) button.setAttribute("aria-pressed", String(button.dataset.tab === tab));
@@ -16,13 +23,13 @@ function showTab(tab) {
 }
 
 /** @param {boolean} on */
-function showMenu(on) {
+export function showMenu(on) {
   if (!on && element("menu").contains(document.activeElement)) element("open-menu").focus();
   element("menu").hidden = !on;
   element("open-menu").setAttribute("aria-expanded", String(on));
 }
 
-function beginTabs() {
+export function beginTabs() {
   for (const button of all("#tabs button")) button.addEventListener("click", () => showTab(button.dataset.tab));
   for (const button of all("[data-as]")) button.addEventListener("click", () => element(button.dataset.as).click());
   document.addEventListener("click", (event) => {

@@ -1,11 +1,26 @@
 // The whole run in one line of time: when faults acted, when something was as it should not be, where to stop.
+
+import { all, element, made, renew } from "../shared/elements.js";
+import { building, builtRows } from "./build.js";
+import { conditions, FAULT, faults, hidesAhead, pick, run, shortTime, steps, stops, text, timeText } from "./data.js";
+import { addHandles } from "./handles.js";
+import { tickStep, tickText } from "./lanes.js";
+import { buttonFor } from "./lists.js";
+import { live } from "./live.js";
+import { isQuestionOpen } from "./outcome.js";
+import { go, halt, haltAt, stopsReached } from "./run_page.js";
+import { spoken } from "./story.js";
+import { isBuilding } from "./tabs.js";
+import { goToStep, why } from "./why.js";
+/** @typedef {import("./simulator.js").Both} Both */
+
 const slider = element("playhead");
 const barRows = element("bar-rows");
 const MOST_FAULT_ROWS = 3;
 
 /// The end of the bar: see axis_end() in gui/model/playback/lesson.hpp.
 let barUntil = 0;
-const barLength = () => Math.max(barUntil - run.from, 1);
+export const barLength = () => Math.max(barUntil - run.from, 1);
 
 /// The share of the run that has passed at t, as a style has it.
 const shareAt = (t) => ((Math.min(Math.max(t, run.from), barUntil) - run.from) / barLength()) * 100 + "%";
@@ -35,8 +50,8 @@ function otherStepsOfBar() {
 
 /** @typedef {{begin: number, end: number, tone: string, says?: Both, step?: number}} Bar An end of -1 is none. */
 /** @type {{name: Both, kind: string, bars: Bar[]}[]} A row of the kind "wrong" could answer a question. */
-let barOf = [];
-const endOf = (/** @type {{end: number}} */ { end }) => (end < 0 ? Infinity : end);
+export let barOf = [];
+export const endOf = (/** @type {{end: number}} */ { end }) => (end < 0 ? Infinity : end);
 
 function watchedRows() {
   const states = conditions.map(({ name, spans }) => ({ name, bars: spans.map(([begin, end]) => ({ begin, end, tone: "wait" })) }));
@@ -45,14 +60,14 @@ function watchedRows() {
   return [...faultRowsOfBar(), ...otherStepsOfBar(), ...troubles];
 }
 
-function takeBar() {
+export function takeBar() {
   barOf = watchedRows();
   slider.min = run.from;
   slider.max = barUntil = run.until;
 }
 
 /** @type {(piece: HTMLElement, period: {begin: number, end: number}) => void} */
-function placePiece(piece, period) {
+export function placePiece(piece, period) {
   piece.style.left = shareAt(period.begin);
   piece.style.width = "max(3px, " + shareAt(endOf(period)) + " - " + shareAt(period.begin) + " - 1px)";
 }
@@ -66,7 +81,7 @@ function pieceOf(bar) {
   return piece;
 }
 
-function showBar() {
+export function showBar() {
   const ROOMY_ROWS = 3, SHORTEST_LABEL = 70;
   if (building.isDragging) return;
   barOf = isBuilding() && live.timeline ? builtRows() : watchedRows();
@@ -113,7 +128,7 @@ function showTicks() {
 }
 
 /// What is wrong is seen when it comes about: the class is asked about it before.
-function followBar(t) {
+export function followBar(t) {
   const until = t < run.earlyAxis && stops.length && !isBuilding() && !why.steps.length ? run.earlyAxis : run.until;
   if (until !== barUntil) {
     slider.max = barUntil = until;
@@ -142,7 +157,7 @@ function followBar(t) {
 }
 
 /// A press or a drag anywhere on the rows goes there.
-function beginBar() {
+export function beginBar() {
   slider.addEventListener("input", () => go(Number(slider.value)));
   const point = (event) => {
     if (!(event.buttons & 1) || building.isDragging) return;

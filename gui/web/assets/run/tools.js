@@ -1,10 +1,22 @@
 // The tools of Build: the user draws a cut, or applies a fault to nodes.
 
-const SELECT_TOOL = "select", MOST_NAMES = 200;
+import { colour } from "../shared/canvas.js";
+import { element, renew } from "../shared/elements.js";
+import { build, showBuilder, tell } from "./build.js";
+import { nodes, pick, run, text } from "./data.js";
+import { buttonFor } from "./lists.js";
+import { live } from "./live.js";
+import { mapCanvas, nodeAt, scene } from "./map.js";
+import { later, state } from "./run_page.js";
+import { chooser } from "./setup.js";
+import { isBuilding } from "./tabs.js";
+/** @typedef {import("./scene.js").Spot} Spot */
+
+export const SELECT_TOOL = "select", MOST_NAMES = 200;
 /// Shorter ones are a press. Unit: CSS pixels.
 const SHORTEST_LINE = 24;
 
-const gesture = {
+export const gesture = {
   /** A verb of the timeline, or SELECT_TOOL. */
   tool: SELECT_TOOL,
   /** @type {Set<number>} */
@@ -14,14 +26,14 @@ const gesture = {
 };
 
 /** @param {string} tool acts at once on the chosen nodes, or else on the next node that the user presses */
-function takeTool(tool) {
+export function takeTool(tool) {
   if (gesture.chosen.size && tool !== SELECT_TOOL) return drawFault(tool, [...gesture.chosen]);
   gesture.tool = tool;
   tell(null);
   showTools();
 }
 
-function showTools() {
+export function showTools() {
   const { tools, verbs } = live.setup.build;
   for (const n of gesture.chosen) if (n >= nodes.length) gesture.chosen.delete(n);
   const more = chooser([[SELECT_TOOL, text("more")], ...verbs.map(([verb, says]) => [verb, pick(says)])], gesture.tool, takeTool);
@@ -96,12 +108,12 @@ function cutAlong(stroke) {
 }
 
 /** @param {PointerEvent} event */
-function placeOf(event) {
+export function placeOf(event) {
   const box = mapCanvas.getBoundingClientRect();
   return { x: event.clientX - box.left, y: event.clientY - box.top };
 }
 
-function beginTools() {
+export function beginTools() {
   // A line may begin beside the network.
   mapCanvas.closest(".map").addEventListener("pointerdown", (/** @type {PointerEvent} */ event) => {
     if (!isBuilding() || /** @type {HTMLElement} */ (event.target).closest("button, #tools, #picks")) return;
@@ -129,7 +141,7 @@ function beginTools() {
 }
 
 /// Over the network: who is chosen, and the line.
-function drawGesture(pen) {
+export function drawGesture(pen) {
   if (!isBuilding()) return;
   pen.save();
   scene.outline(pen, gesture.chosen);

@@ -1,9 +1,23 @@
 // Plays the simulator's explanation of the result, an event, a fault or an expectation, step by step.
 
+import { all, element, made, renew } from "../shared/elements.js";
+import { happened, pick, run, shortTime, text, Traffic } from "./data.js";
+import { buttonFor } from "./lists.js";
+import { complain, inTurn, isLive, prepare } from "./live.js";
+import { rivalScene } from "./map.js";
+import { capitalised, resultWords } from "./outcome.js";
+import { openPicture } from "./pictures.js";
+import { resultPart } from "./results.js";
+import { halt, layOut, play, state, step } from "./run_page.js";
+import { ask } from "./simulator.js";
+import { lineAt, sentence, spoken } from "./story.js";
+import { showTab } from "./tabs.js";
+/** @typedef {import("./simulator.js").Both} Both */
+
 /** @typedef {{at: number, says: Both, nodes: number[], ways: number[][]}} AnswerStep */
 /** @typedef {{line?: number, expected?: number, result?: boolean}} Subject */
 
-const why = {
+export const why = {
   /** @type {Subject | null} Null while the story is shown. */
   subject: null,
   /** @type {Both} */
@@ -18,10 +32,10 @@ const why = {
 };
 
 /** The scene is dimmed only while the playhead stands at the step. */
-const stepHere = () => (why.steps[why.step]?.at === state.t ? why.steps[why.step] : undefined);
+export const stepHere = () => (why.steps[why.step]?.at === state.t ? why.steps[why.step] : undefined);
 
 /** @param {number} step does nothing if there is no such step */
-function goToStep(step) {
+export function goToStep(step) {
   if (!why.steps[step]) return;
   why.step = step;
   markStep();
@@ -78,7 +92,7 @@ function explanationBlocks(lines) {
   return blocks;
 }
 
-function showWhy() {
+export function showWhy() {
   element("reasons").hidden = !why.subject;
   document.body.classList.toggle("two-runs", Boolean(why.rival));
   if (!why.subject) return;
@@ -107,7 +121,7 @@ function showWhy() {
  * @param {Subject} subject
  * @param {Both} title
  */
-async function askWhy(subject, title) {
+export async function askWhy(subject, title) {
   showTab("watch");
   closeWhy();
   play(false);
@@ -128,12 +142,12 @@ async function askWhy(subject, title) {
   }
 }
 
-function askWhyLine() {
+export function askWhyLine() {
   const line = lineAt(state.t);
   if (line >= 0 && isLive()) askWhy({ line }, happened[line].says);
 }
 
-function closeWhy() {
+export function closeWhy() {
   if (!why.subject) return;
   const opener = element(why.subject.result ? "why" : "why-line"), hadFocus = element("reasons").contains(document.activeElement);
   Object.assign(why, { subject: null, answer: null, steps: [], step: 0, rival: null });
@@ -144,7 +158,7 @@ function closeWhy() {
 }
 
 /** Shows the run with the remedy beside this one, or takes it away. */
-async function toggleRival() {
+export async function toggleRival() {
   const { answer } = why;
   const other = why.rival ? {} : await ask({ ask: "rival", sets: answer.remedy.sets });
   if (why.answer !== answer) return;

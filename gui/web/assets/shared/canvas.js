@@ -1,9 +1,9 @@
 // Colours and shapes on a canvas.
 
 /// The style's colours as the screen has them: those of a system with high contrast are known by name only.
-const palette = new Map();
+export const palette = new Map();
 const probe = document.getElementById("probe");
-function colour(name) {
+export function colour(name) {
   if (!palette.has(name)) {
     probe.style.color = "var(" + name + ")";
     palette.set(name, getComputedStyle(probe).color);
@@ -11,7 +11,7 @@ function colour(name) {
   return palette.get(name);
 }
 
-function cross(pen, x, y, r) {
+export function cross(pen, x, y, r) {
   pen.beginPath();
   pen.moveTo(x - r, y - r);
   pen.lineTo(x + r, y + r);
@@ -21,7 +21,7 @@ function cross(pen, x, y, r) {
 }
 
 /// A canvas of so many CSS pixels, sharp on any screen and on paper.
-function penOf(canvas, width, height) {
+export function penOf(canvas, width, height) {
   const PRINTED_DOTS = 3, isPrinted = document.documentElement.classList.contains("printed");
   const scale = Math.min(isPrinted ? PRINTED_DOTS : window.devicePixelRatio || 1, 16000 / Math.max(height, 1));
   const w = Math.round(width * scale), h = Math.round(height * scale);

@@ -1,5 +1,7 @@
 // The card of a scenario, with a sketch of its nodes.
 
+import { colour, cross, penOf } from "./canvas.js";
+
 /// A picture, and the part of it that has the middles of the nodes, in pixels.
 const PICTURE = { width: 250, height: 116 }, INNER = { width: 190, height: 70 };
 /// From thousandths to pixels.
@@ -57,7 +59,7 @@ const titleOf = ({ title }, at) => (title ? title[at] : "");
  * @param {any} shown
  * @param {number} at the language
  */
-function cardOf(shown, at) {
+export function cardOf(shown, at) {
   const { address, name, about, sketch } = shown, title = titleOf(shown, at);
   const card = document.createElement("a"), picture = document.createElement("canvas"), says = document.createElement("span");
   card.className = "card";

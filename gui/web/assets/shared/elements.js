@@ -3,12 +3,12 @@
  * Whatever kind it is.
  * @type {(id: string) => any}
  */
-const element = (id) => document.getElementById(id);
+export const element = (id) => document.getElementById(id);
 /** @type {(selector: string) => HTMLElement[]} */
-const all = (selector) => [...document.querySelectorAll(selector)].map((e) => /** @type {HTMLElement} */ (e));
+export const all = (selector) => [...document.querySelectorAll(selector)].map((e) => /** @type {HTMLElement} */ (e));
 
 /// An element with text in it; text is never markup.
-function made(tag, className, words) {
+export function made(tag, className, words) {
   const e = document.createElement(tag);
   if (className) e.className = className;
   if (words !== undefined) e.textContent = words;
@@ -20,7 +20,7 @@ function made(tag, className, words) {
  * @param {HTMLElement} parent
  * @param {HTMLElement[]} children
  */
-function renew(parent, children) {
+export function renew(parent, children) {
   const focusable = () => /** @type {HTMLElement[]} */ ([...parent.querySelectorAll("button, select, input, [tabindex]")]);
   const had = focusable().indexOf(/** @type {HTMLElement} */ (document.activeElement));
   parent.replaceChildren(...children);

@@ -5,7 +5,7 @@
  * @param {string | Blob} words
  * @param {string} type
  */
-function offerFile(name, words, type) {
+export function offerFile(name, words, type) {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob([words], { type }));
   link.download = name;

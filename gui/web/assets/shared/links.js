@@ -4,7 +4,7 @@
 const LONGEST_LINK = 8000;
 
 /** @param {object} value */
-async function packedForLink(value) {
+export async function packedForLink(value) {
   const stream = new Blob([JSON.stringify(value)]).stream().pipeThrough(new globalThis["CompressionStream"]("deflate-raw"));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")).replace(/\+/g, "-").replace(/\//g, "_").replace(/=+$/, "");
@@ -14,7 +14,7 @@ async function packedForLink(value) {
  * @param {string} link
  * @returns {Promise<string>} the name of the text that says what happened
  */
-async function shareLink(link) {
+export async function shareLink(link) {
   if (link.length > LONGEST_LINK) return "linkTooLong";
   // Not every browser lets a page that was opened from a disk write there.
   try {
@@ -31,7 +31,7 @@ async function shareLink(link) {
  * @param {Blob} file
  * @returns {Promise<string>}
  */
-async function textOfFile(file) {
+export async function textOfFile(file) {
   const bytes = new Uint8Array(await file.arrayBuffer()), [first, second] = bytes;
   const encoding = first === 0xff || second === 0 ? "utf-16le" : first === 0xfe || first === 0 ? "utf-16be" : "utf-8";
   try {

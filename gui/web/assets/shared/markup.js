@@ -1,5 +1,7 @@
 // The texts of a course that have markup. They come as spans, so no text is ever read as HTML.
 
+import { language } from "./language.js";
+
 /** In the order of course::TextSpan::Kind. The kind after these ends a paragraph. */
 const SPAN_TAGS = ["span", "b", "i", "code", "a", "pre"];
 
@@ -9,7 +11,7 @@ const SPAN_TAGS = ["span", "b", "i", "code", "a", "pre"];
  * @param {[number, string, string][][]} markup the kind, text and address of each span, for both languages
  * @returns {HTMLElement | false} false for an empty text
  */
-function withMarkup(tag, className, markup) {
+export function withMarkup(tag, className, markup) {
   const whole = Object.assign(document.createElement(tag), { className: ("markup " + className).trim() });
   let paragraph = null;
   for (const [kind, words, address] of markup[language.at]) {

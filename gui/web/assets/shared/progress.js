@@ -10,7 +10,7 @@
  * @property {number} when When `at` and `question` were set.
  */
 
-class Progress {
+export class Progress {
   /** @param {string} course its name */
   constructor(course) {
     this.prefix = "netsplit course " + JSON.stringify(course) + " ";
@@ -192,7 +192,7 @@ class Progress {
  * @param {number} by 1 or -1
  * @returns {boolean} whether the part has moved
  */
-function turnPage(part, by) {
+export function turnPage(part, by) {
   const before = part.scrollTop;
   part.scrollTop += by * 0.9 * part.clientHeight;
   // A few pixels are only a margin.

@@ -9,7 +9,7 @@ const LARGEST_LINKED = 8e6;
  * @param {"gzip" | "deflate-raw"} format
  * @param {number} most
  */
-async function inflated(blob, format, most) {
+export async function inflated(blob, format, most) {
   const reader = blob.stream().pipeThrough(new globalThis["DecompressionStream"](format)).getReader(), parts = [];
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
     most -= part.value.length;
@@ -20,7 +20,7 @@ async function inflated(blob, format, most) {
 }
 
 /** @param {string} packed */
-async function valueInLink(packed) {
+export async function valueInLink(packed) {
   const bytes = Uint8Array.from(atob(packed.replace(/-/g, "+").replace(/_/g, "/")), (c) => c.charCodeAt(0));
   return JSON.parse(await (await inflated(new Blob([bytes]), "deflate-raw", LARGEST_LINKED)).text());
 }

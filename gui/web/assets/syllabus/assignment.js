@@ -1,5 +1,11 @@
 // A student's sheet of an assignment, and the file to hand in. sim/course/handout.hpp has the same rules.
 
+import { offerAnswers } from "../shared/answer_file.js";
+import { valueInLink } from "../shared/unpacking.js";
+import { chartOf, roundTime, selectField } from "./exercise.js";
+import { answerTables, joinedTable } from "./syllabus.js";
+import { allLessonsLink, course, introductionOf, linkTo, made, pick, progress, text } from "./syllabus_parts.js";
+
 /** Unit: bytes. */
 const LARGEST_PROGRAM = 30000, LARGEST_SHEET = 4e6;
 
@@ -10,7 +16,7 @@ const sheetKey = (sheet) => "assignment: " + sheet.code;
 /** @type {(sheet: any) => Record<string, string[]>} the answer and its option, by the id of the field */
 const sheetAnswers = (sheet) => ({ ...progress.recall(sheetKey(sheet)), ...opened.answers[sheetKey(sheet)] });
 /** For browsers that store nothing. */
-const opened = { sheet: progress.recall("sheet"), answers: {} };
+export const opened = { sheet: progress.recall("sheet"), answers: {} };
 
 /**
  * @param {string} accept
@@ -43,13 +49,13 @@ function openSheet(content) {
 }
 
 /** The start page of the application passes on a sheet that was dropped there. */
-function openDroppedSheet() {
+export function openDroppedSheet() {
   const packed = progress.takeFromAddress("dropped");
   if (packed) valueInLink(packed).then((file) => openSheet(file.text), () => alert(text("noHandout")));
 }
 
 /** @returns {HTMLElement[]} */
-function assignmentButtons() {
+export function assignmentButtons() {
   const input = fileField(".json", LARGEST_SHEET, openSheet);
   return [opened.sheet && linkTo("button", progress.link("", { assignment: "open" }), text("yourAssignment", opened.sheet.assignment)),
     Object.assign(made("button", "", text("openAssignment")), { type: "button", onclick: () => input.click() }),
@@ -116,7 +122,7 @@ function lacksPredictions({ name, runs }) {
 }
 
 /** @param {any} sheet */
-function assignmentView(sheet) {
+export function assignmentView(sheet) {
   const tasks = sheet.tasks.map((task) => {
     const fields = task.fields.map((field) => sheetField(sheet, task, field));
     return made("section", "panel assigned", made("h2", "", pick(pairOf(task.title))), made("p", "task lines", pick(pairOf(task.text))),

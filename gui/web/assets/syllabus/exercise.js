@@ -1,5 +1,10 @@
 // The exercise of a lesson: settings to choose, or a hidden fault to find. Times are whole microseconds.
 
+import { language } from "../shared/language.js";
+import { withMarkup } from "../shared/markup.js";
+import { allLessonsLink, course, introductionOf, linkTo, made, minutesText, ornament, pick, progress } from "./syllabus_parts.js";
+import { resultsOf, text } from "./syllabus_parts.js";
+
 /**
  * The stored choice counts only while the exercise offers the same options.
  * @param {any} lesson
@@ -22,7 +27,7 @@ function workOn(lesson) {
  * @param {string[][]} options
  * @param {number} chosen
  */
-function selectField(title, options, chosen) {
+export function selectField(title, options, chosen) {
   const select = made("select", "", ...options.map((option) => new Option(pick(option))));
   select.selectedIndex = options[chosen] ? chosen : 0;
   return made("label", "field", made("b", "", title), select);
@@ -91,7 +96,7 @@ function momentText(t) {
 const ROUND_TIMES = [...[1, 10, 100, 1e3, 1e4, 1e5].flatMap((unit) => [unit, 2 * unit, 5 * unit]),
   ...[1, 2, 5, 10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600, 7200, 21600, 43200, 86400].map((seconds) => seconds * 1e6)];
 /** @type {(most: number) => number} */
-const roundTime = (most) => ROUND_TIMES.filter((time) => time <= most).pop() || 1;
+export const roundTime = (most) => ROUND_TIMES.filter((time) => time <= most).pop() || 1;
 
 /**
  * A screen reader gets the times at which the curve changes by a fifth of its largest value.
@@ -120,7 +125,7 @@ function curveRow({ title, largest, shares }, length) {
  * @param {HTMLInputElement} slider
  * @returns {{chart: HTMLElement, follow: (isRevealed: boolean) => void}}
  */
-function chartOf({ curves, length, begins, ends }, slider) {
+export function chartOf({ curves, length, begins, ends }, slider) {
   const place = (/** @type {HTMLElement} */ e, /** @type {number} */ t) => {
     e.style.left = (100 * t) / length + "%";
     e.classList.toggle("late", t > 0.8 * length);
@@ -180,7 +185,7 @@ function mysteryView(lesson) {
 }
 
 /** @param {any} lesson */
-function exerciseView(lesson) {
+export function exerciseView(lesson) {
   const { task, settings, steps } = lesson.exercise;
   const work = steps ? made("div", "", withMarkup("div", "task", steps), made("p", "row", Object.assign(allLessonsLink(), { id: "onward" })))
     : settings ? puzzleView(lesson) : mysteryView(lesson);

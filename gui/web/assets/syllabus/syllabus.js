@@ -1,6 +1,15 @@
 // The start page of a course: the way through its lessons, and each lesson's introduction. The address selects the view:
 // #lesson=NAME, #exercise=NAME, or neither.
 
+import { offerAnswers } from "../shared/answer_file.js";
+import { language } from "../shared/language.js";
+import { withMarkup } from "../shared/markup.js";
+import { turnPage } from "../shared/progress.js";
+import { assignmentButtons, assignmentView, openDroppedSheet, opened } from "./assignment.js";
+import { exerciseView } from "./exercise.js";
+import { allLessonsLink, course, element, introductionOf, linkTo, made, minutesText, ornament, pick, progress } from "./syllabus_parts.js";
+import { resultsOf, text } from "./syllabus_parts.js";
+
 const phone = matchMedia("(max-width: 700px)");
 
 /** @type {(lesson: any) => boolean} */
@@ -92,7 +101,7 @@ function startOver() {
  * The tables of answers that the pages of these lessons have stored, also for runs that the course has dropped.
  * @param {string[]} names
  */
-function answerTables(names) {
+export function answerTables(names) {
   const keys = progress.keys().sort();
   return names.flatMap((name) => {
     const begin = JSON.stringify([name, 0]).slice(0, -2), { tries = 0, runs = [] } = course.lessons.find((lesson) => lesson.name === name) || {};
@@ -104,7 +113,7 @@ function answerTables(names) {
 const finishedLessons = () => [...new Set([...course.lessons.map(({ name }) => name), ...progress.now.done])].filter((name) => progress.isDone(name));
 
 /** @param {{rows: string[][]}[]} tables those of version 0.1.0 lack the last columns */
-function joinedTable(tables) {
+export function joinedTable(tables) {
   const head = course.answerHead.map(pick);
   return { head, rows: tables.flatMap((table) => table.rows).map((row) => head.slice(1).map((_, i) => row[i] ?? "")) };
 }

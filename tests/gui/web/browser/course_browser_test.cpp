@@ -1,5 +1,6 @@
 // The pages of a course in a real browser: the way through a lesson, what the browser keeps, and exercises.
 
+#include <regex>
 #include <string>
 
 #include "gui/web/sites/course_site.hpp"
@@ -226,7 +227,9 @@ TEST_CASE("a lesson's page shows its picture in the introduction, and its summar
 }
 
 TEST_CASE("a page gives each answer of the table of typed answers its verdict") {
-  const std::string script = text_of(source_dir() + "/gui/web/assets/run/quiz.js");
+  // WebDriver runs the body of a function, which cannot import or export.
+  const std::string script = std::regex_replace(text_of(source_dir() + "/gui/web/assets/run/quiz.js"),
+                                                std::regex("\n(import .*|export )"), "\n");
   browser().open("about:blank");
   for (const TypedAnswer& row : typed_answers()) {
     Json question{{"least", row.truth.value}, {"most", row.truth.value}};
