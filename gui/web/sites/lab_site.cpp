@@ -1,6 +1,8 @@
 // The page on which students solve labs in Python.
 
+#include <algorithm>
 #include <filesystem>
+#include <vector>
 
 #include "gui/web/pages/embedded_assets.hpp"
 #include "gui/web/pages/page_json.hpp"
@@ -46,8 +48,19 @@ constexpr std::pair<std::string_view, Text> kLabTexts[] = {
       "Las prácticas necesitan un servidor web. Ejecute «python3 -m http.server» en la carpeta de este sitio y abra http://localhost:8000."}},
 };
 
-void write_lab(const std::string& file, PageJson& out) {
-  const labs::Lab lab = labs::read_lab(file);
+/// Whether `lab` puts the student's program of the lab `lower` below its own. The stacks of the first stage
+/// of `lower` declare the name of that program.
+bool builds_on(const labs::Lab& lab, const labs::Lab& lower) {
+  const Json* const groups = lower.stages.front().tree.find("nodes");
+  if (groups == nullptr) return false;
+  const auto is_below = [&](const Json& layer) { return layer.is_string() && lab.has_below(layer.text()); };
+  return std::ranges::any_of(groups->members(), [&](const JsonMember& group) {
+    const Json* const stack = group.value.find("stack");
+    return stack != nullptr && std::ranges::any_of(stack->items(), is_below);
+  });
+}
+
+void write_lab(const labs::Lab& lab, const std::vector<labs::Lab>& shipped, PageJson& out) {
   const std::string skeleton = labs::skeleton_file(lab.name, ".py");
   out.open('{').key("name").text(lab.name).key("file").text(skeleton).key("task").open('[');
   for (const Language language : {Language::english, Language::spanish})
@@ -56,14 +69,14 @@ void write_lab(const std::string& file, PageJson& out) {
                          course::html_of(labs::basics(lab).in(language))));
   out.close(']').key("skeleton").open('[');
   for (const Language language : {Language::english, Language::spanish})
-    out.text(file == labs::shipped_lab(lab.name)
+    out.text(lab.file == labs::shipped_lab(lab.name)
                  ? programs::shipped_program(fmt::format("labs/{}/{}", lab.name, skeleton), language)
-                 : course::saved_text(std::filesystem::path(file).replace_filename(skeleton).string(),
+                 : course::saved_text(std::filesystem::path(lab.file).replace_filename(skeleton).string(),
                                       kLargestFile)
                        .value_or(""));
   out.close(']').key("below").open('[');
-  for (const std::string_view other : labs::kShippedLabs)
-    if (lab.has_below("my-" + std::string(other))) out.text(other);
+  for (const labs::Lab& lower : shipped)
+    if (builds_on(lab, lower)) out.text(lower.name);
   out.close(']').key("files").open('{');
   for (const auto& [name, text] : labs::standalone_files(lab)) out.key(name).text(text);
   out.close('}').close('}');
@@ -80,8 +93,12 @@ NamedTexts lab_files(const course::Course& course, Language language) {
        {"netsplit.py", "netsplit_values.py", "netsplit_check.py", "netsplit_browser.py"})
     data.key(name).text(programs::shipped_program("modules/" + name, Language::english));
   data.close('}').key("labs").open('[');
-  for (const std::string& file : course::own_labs(course)) write_lab(file, data);
-  for (const std::string_view name : labs::kShippedLabs) write_lab(labs::shipped_lab(name), data);
+  std::vector<labs::Lab> shipped;
+  shipped.reserve(std::size(labs::kShippedLabs));
+  for (const std::string_view name : labs::kShippedLabs)
+    shipped.push_back(labs::read_lab(labs::shipped_lab(name)));
+  for (const std::string& file : course::own_labs(course)) write_lab(labs::read_lab(file), shipped, data);
+  for (const labs::Lab& lab : shipped) write_lab(lab, shipped, data);
   return {{"labs.html", fill_page(labs_markup(), {{"lang", language == Language::spanish ? "es" : "en"},
                                                   {"data", data.close(']').close('}').take()}})},
           {"netsplit-labs.js", std::string(labs_script())},
