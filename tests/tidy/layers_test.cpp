@@ -39,7 +39,7 @@ const std::vector<Library>& libraries() {
       {"archive", {"sim/course/stored_files.cpp", "sim/clusters/logs/unpack.cpp"}},
       {"utf8proc", {"sim/course/person.cpp"}},
       {"yaml-cpp/", {"sim/clusters/config/yaml_parser.cpp"}},
-      {"Q", {"gui/"}},
+      {"Q", {"gui/window/"}},
   };
   return table;
 }
@@ -48,11 +48,11 @@ bool begins(std::string_view text, std::string_view prefix) {
   return text.substr(0, prefix.size()) == prefix;
 }
 
-/// "net" of "sim/net/link.hpp", "gui" of "gui/window.hpp"; empty for what is in no layer.
+/// "net" of "sim/net/link.hpp", "gui/web" of "gui/web/pages/run_page.hpp"; empty for what is in no layer.
 std::string layer_of(std::string_view path) {
-  if (begins(path, "gui/")) return "gui";
-  if (!begins(path, "sim/")) return "";
+  if (!begins(path, "sim/") && !begins(path, "gui/")) return "";
   if (const Layer* layer = layer_with(path)) return layer->name;
+  if (begins(path, "gui/")) return "gui";
   path.remove_prefix(4);
   return std::string(path.substr(0, path.find('/')));
 }
@@ -67,7 +67,7 @@ std::string layer_error(std::string_view file, std::string_view include) {
                                      [&](std::string_view home) { return begins(file, home); });
     if (!at_home) return fmt::format("{} is for {} only", include, fmt::join(library.homes, ", "));
     // Such headers of these two layers are not installed, so users need no such library.
-    if (in_header && layer != "gui" && !begins(file, "sim/programs/"))
+    if (in_header && layer != "gui/window" && !begins(file, "sim/programs/"))
       return fmt::format("{} belongs in a .cpp", include);
   }
   if (begins(include, "tests/")) return fmt::format("{} includes a test", layer);
@@ -155,6 +155,13 @@ TEST_CASE("the layer rule finds each kind of bad include") {
   CHECK(wrong("sim/clusters/decide.cpp", "#include \"sim/clusters/advice/rule.hpp\""));
   CHECK(wrong("sim/conformance/cases.cpp", "#include \"sim/clusters/advice/rule.hpp\""));
   CHECK(wrong("sim/hunt/search.cpp", "#include \"sim/cli/shell/progress_bar.hpp\""));
+  CHECK(wrong("gui/model/scene/scene.cpp", "#include <QString>"));
+  CHECK(wrong("gui/web/pages/run_page.cpp", "#include <QString>"));
+  CHECK(wrong("gui/model/scene/scene.cpp", "#include \"gui/web/pages/page_json.hpp\""));
+  CHECK(wrong("gui/web/pages/run_page.cpp", "#include \"gui/window/look/theme.hpp\""));
+  CHECK(wrong("gui/web/live/live_run.cpp", "#include \"gui/web/program/site_files.hpp\""));
+  CHECK(wrong("gui/window/main.cpp", "#include \"gui/web/live/live_run.hpp\""));
+  CHECK(wrong("gui/loose.cpp", "#include \"sim/base/time.hpp\""));
 }
 
 TEST_CASE("the layer rule lets good includes pass") {
@@ -168,6 +175,7 @@ TEST_CASE("the layer rule lets good includes pass") {
   CHECK(right("sim/protocols/phi_accrual/phi_accrual.hpp",
               "#include \"sim/protocols/services/failure_detector.hpp\""));
   CHECK(right("sim/run/simulation.cpp", "#include \"sim/node/registry.hpp\""));
+  CHECK(right("gui/window/main.cpp", "#include \"gui/web/pages/run_page.hpp\""));
   CHECK(right("sim/cli/describe/list.cpp", "#include \"sim/node/registry.hpp\""));
 }
 
