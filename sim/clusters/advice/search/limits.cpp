@@ -18,15 +18,15 @@ constexpr int kFirstProbeSeconds = 40, kLongestProbeSeconds = 1280;
 class LimitSearch {
  public:
   /// A run fails if its ending is `harm` or worse. Requires at least one fault.
-  LimitSearch(Lab& lab, std::size_t row, const FaultList& faults, Ending harm)
-      : lab_(lab), row_(row), harm_(harm), trials_(last_draws(lab, faults.front())) {
+  LimitSearch(RunCache& cache, std::size_t row, const FaultList& faults, Ending harm)
+      : cache_(cache), row_(row), harm_(harm), trials_(last_draws(cache, faults.front())) {
     // Only a pause of its holder can double the singleton.
     if (harm >= Ending::unsafe_for_a_while)
       trials_.erase(std::remove_if(trials_.begin() + 1, trials_.end(),
-                                   [&](std::size_t t) { return !lab.study().trials[t].hits_oldest; }),
+                                   [&](std::size_t t) { return !cache.study().trials[t].hits_oldest; }),
                     trials_.end());
     for (const std::size_t fault : faults)
-      for (const std::size_t trial : lab.trials_of(fault)) note(lab.runs(row, trial));
+      for (const std::size_t trial : cache.trials_of(fault)) note(cache.runs(row, trial));
   }
 
   /// Nothing while runs are missing. The stated limit keeps `demanded` seconds if the runs do, and never
@@ -47,8 +47,8 @@ class LimitSearch {
     limit.stated = std::clamp(demanded, with_margin(limit.passes), limit.passes);
     if (tolerated) limit.stated = std::min(limit.stated, static_cast<int>(*tolerated));
     if (!failure_ || harm_ >= Ending::unsafe_for_a_while || limit.stated == 0) return limit;
-    const auto runs = lab_.probe(row_, trials_, std::chrono::seconds{limit.stated},
-                                 lab_.seeds_for(kOutageRuns, trials_.size()));
+    const auto runs = cache_.probe(row_, trials_, std::chrono::seconds{limit.stated},
+                                   cache_.seeds_for(kOutageRuns, trials_.size()));
     if (!runs) return {};
     limit.outage = std::ranges::max(*runs, {}, &Outcome::outage).outage;
     return limit;
@@ -76,14 +76,14 @@ class LimitSearch {
     if (is_waiting_) return true;
     const std::vector<std::size_t> trials = runs == 1 ? std::vector{trials_.front()} : trials_;
     const auto outcomes =
-        lab_.probe(row_, trials, std::chrono::seconds{seconds}, lab_.seeds_for(runs, trials.size()));
+        cache_.probe(row_, trials, std::chrono::seconds{seconds}, cache_.seeds_for(runs, trials.size()));
     is_waiting_ = !outcomes;
     if (is_waiting_ || note(*outcomes)) return true;
     high_ = std::min(high_, seconds);
     return false;
   }
 
-  Lab& lab_;
+  RunCache& cache_;
   std::size_t row_;
   Ending harm_;
   std::vector<std::size_t> trials_;
@@ -93,31 +93,32 @@ class LimitSearch {
   bool is_waiting_ = false;
 };
 
-bool find_limit(Lab& lab, std::size_t row, std::optional<Limit> Limits::* which, FaultKind kind,
+bool find_limit(RunCache& cache, std::size_t row, std::optional<Limit> Limits::* which, FaultKind kind,
                 Ending harm) {
-  const FaultList faults = lab.faults_that([&](const Fault& fault) {
+  const FaultList faults = cache.faults_that([&](const Fault& fault) {
     return fault.kind == kind && fault.longest > Duration{0} && !fault.is_aside;
   });
   // Nothing happens until the operator acts.
-  if (faults.empty() || lab.row(row).candidate.availability == Availability::needs_operator) return true;
-  const Rules& rules = rules_of(lab.study());
+  if (faults.empty() || cache.row(row).candidate.availability == Availability::needs_operator) return true;
+  const Rules& rules = rules_of(cache.study());
   if (harm >= Ending::unsafe_for_a_while && !rules.has_pause_limit) return true;
-  if (lab.row(row).single_point && !rules.has_one_timeout) return true;
-  Limits limits = lab.row(row).limits;
-  const auto goal = lab.study().goal.find(kind == FaultKind::pause ? Demand::pause : Demand::cut);
-  const bool keeps_goal = goal != lab.study().goal.end() && rules.has_one_timeout;
-  const auto tolerated = subject_of(lab.study().system).tolerated(kind, lab.row(row).candidate, lab.study());
-  limits.*which = LimitSearch(lab, row, faults, harm)
+  if (cache.row(row).single_point && !rules.has_one_timeout) return true;
+  Limits limits = cache.row(row).limits;
+  const auto goal = cache.study().goal.find(kind == FaultKind::pause ? Demand::pause : Demand::cut);
+  const bool keeps_goal = goal != cache.study().goal.end() && rules.has_one_timeout;
+  const auto tolerated =
+      subject_of(cache.study().system).tolerated(kind, cache.row(row).candidate, cache.study());
+  limits.*which = LimitSearch(cache, row, faults, harm)
                       .run(keeps_goal ? static_cast<int>(in_seconds(goal->second)) : 0, tolerated);
-  lab.set_limits(row, limits);
+  cache.set_limits(row, limits);
   return (limits.*which).has_value();
 }
 
 }  // namespace
 
-std::vector<std::size_t> last_draws(const Lab& lab, std::size_t fault) {
-  const std::vector<Trial>& all = lab.study().trials;
-  std::vector<std::size_t> trials = lab.trials_of(fault);
+std::vector<std::size_t> last_draws(const RunCache& cache, std::size_t fault) {
+  const std::vector<Trial>& all = cache.study().trials;
+  std::vector<std::size_t> trials = cache.trials_of(fault);
   std::erase_if(trials, [&](std::size_t t) {
     return t + 1 < all.size() && all[t + 1].fault == fault && all[t + 1].hits_oldest == all[t].hits_oldest &&
            all[t + 1].size == all[t].size;
@@ -125,14 +126,14 @@ std::vector<std::size_t> last_draws(const Lab& lab, std::size_t fault) {
   return trials;
 }
 
-bool find_doubling(Lab& lab, std::size_t row) {
-  return find_limit(lab, row, &Limits::doubling, FaultKind::pause, Ending::unsafe_for_a_while);
+bool find_doubling(RunCache& cache, std::size_t row) {
+  return find_limit(cache, row, &Limits::doubling, FaultKind::pause, Ending::unsafe_for_a_while);
 }
 
-bool find_limits(Lab& lab, std::size_t row) {
-  const bool has_pause = find_limit(lab, row, &Limits::pause, FaultKind::pause, Ending::recovered);
-  const bool has_cut = find_limit(lab, row, &Limits::cut, FaultKind::network, Ending::recovered);
-  return find_doubling(lab, row) && has_pause && has_cut;
+bool find_limits(RunCache& cache, std::size_t row) {
+  const bool has_pause = find_limit(cache, row, &Limits::pause, FaultKind::pause, Ending::recovered);
+  const bool has_cut = find_limit(cache, row, &Limits::cut, FaultKind::network, Ending::recovered);
+  return find_doubling(cache, row) && has_pause && has_cut;
 }
 
 }  // namespace netsplit::advice

@@ -1,16 +1,16 @@
 #pragma once
 // Finds the longest pause and the longest cut that a setting survives.
 
-#include "sim/clusters/advice/search/lab.hpp"
+#include "sim/clusters/advice/search/run_cache.hpp"
 
 namespace netsplit::advice {
 
 /// These give the row its limits, or only that of a split brain. They return false while runs are missing.
 /// They require that the row has run the catalogue.
-bool find_limits(Lab& lab, std::size_t row);
-bool find_doubling(Lab& lab, std::size_t row);
+bool find_limits(RunCache& cache, std::size_t row);
+bool find_doubling(RunCache& cache, std::size_t row);
 
 /// Returns the last draw of each placement of a fault.
-std::vector<std::size_t> last_draws(const Lab& lab, std::size_t fault);
+std::vector<std::size_t> last_draws(const RunCache& cache, std::size_t fault);
 
 }  // namespace netsplit::advice

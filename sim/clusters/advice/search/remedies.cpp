@@ -12,8 +12,8 @@ namespace {
 enum class Answer : std::uint8_t { waiting, no, yes };
 
 /// The rows that may help, the preferred one first.
-std::vector<std::size_t> rivals_of(Lab& lab, std::size_t row) {
-  const Advice& advice = lab.advice();
+std::vector<std::size_t> rivals_of(RunCache& cache, std::size_t row) {
+  const Advice& advice = cache.advice();
   std::vector<std::size_t> rivals{advice.focus};
   const Candidate own = advice.rows[row].candidate;
   for (std::size_t r = 0; r < advice.rows.size(); ++r) {
@@ -22,15 +22,15 @@ std::vector<std::size_t> rivals_of(Lab& lab, std::size_t row) {
                                       : !own.is_variation && (other.strategy == own.strategy ||
                                                               other.timeouts == own.timeouts);
     if (is_near && !other.is_variation &&
-        subject_of(lab.study().system)
-            .key_changes(other.settings, &own.settings, lab.study())
+        subject_of(cache.study().system)
+            .key_changes(other.settings, &own.settings, cache.study())
             .can_be_recommended())
       rivals.push_back(r);
   }
   // A variation would run under only one of several conditions.
   if (own.configurations.size() <= 1)
-    for (const Variation& variation : subject_of(lab.study().system).variations(own, lab.study()))
-      if (const auto added = lab.propose(variation.settings, row)) rivals.push_back(*added);
+    for (const Variation& variation : subject_of(cache.study().system).variations(own, cache.study()))
+      if (const auto added = cache.propose(variation.settings, row)) rivals.push_back(*added);
   std::erase(rivals, row);
   std::ranges::stable_sort(rivals, {}, [&](std::size_t r) {
     const Candidate& other = advice.rows[r].candidate;
@@ -80,56 +80,58 @@ struct Bound {
 };
 
 /// Tests whether every run of `remedy.by` keeps the bound. The cheapest test comes first.
-Answer confirm(Lab& lab, const Remedy& remedy, const Bound& bound) {
-  const Fault& fault = lab.study().faults[remedy.fault];
-  const auto runs =
-      confirming_runs(lab.row(remedy.of).cells[remedy.fault], lab.row(remedy.by).cells[remedy.fault], fault);
+Answer confirm(RunCache& cache, const Remedy& remedy, const Bound& bound) {
+  const Fault& fault = cache.study().faults[remedy.fault];
+  const auto runs = confirming_runs(cache.row(remedy.of).cells[remedy.fault],
+                                    cache.row(remedy.by).cells[remedy.fault], fault);
   const auto fails = [&] {
-    const Cell& cell = lab.row(remedy.by).cells[remedy.fault];
+    const Cell& cell = cache.row(remedy.by).cells[remedy.fault];
     return bound.is_broken_by(cell.ending(), cell.has_two_writers) ||
-           !adds_no_failure(lab.row(remedy.by), lab.row(remedy.of), lab.study());
+           !adds_no_failure(cache.row(remedy.by), cache.row(remedy.of), cache.study());
   };
   if (!runs || fails()) return Answer::no;
-  const std::size_t trials = lab.trials_of(remedy.fault).size();
-  const std::size_t seen = lab.seeds(), all = seen + lab.seeds_for(*runs, trials);
+  const std::size_t trials = cache.trials_of(remedy.fault).size();
+  const std::size_t seen = cache.seeds(), all = seen + cache.seeds_for(*runs, trials);
   const std::pair<FaultList, std::size_t> steps[] = {
       {{remedy.fault}, 1},
-      {lab.faults_that([](const Fault& other) { return other.must_survive || other.demand; }), 1},
+      {cache.faults_that([](const Fault& other) { return other.must_survive || other.demand; }), 1},
       {{remedy.fault}, seen},
       {{remedy.fault}, (2 * seen + all) / 3},
       {{remedy.fault}, all}};
   for (const auto& [faults, seeds] : steps) {
-    if (!lab.need(remedy.by, faults, seeds)) return Answer::waiting;
+    if (!cache.need(remedy.by, faults, seeds)) return Answer::waiting;
     if (fails()) return Answer::no;
   }
   // Drawn durations rarely come close to the end of their range.
   if (fault.longest > Duration{0}) {
-    const auto longest = lab.probe(remedy.by, last_draws(lab, remedy.fault), fault.longest, seen);
+    const auto longest = cache.probe(remedy.by, last_draws(cache, remedy.fault), fault.longest, seen);
     if (!longest) return Answer::waiting;
     if (std::ranges::any_of(*longest, [&](const Outcome& run) {
           return bound.is_broken_by(run.ending, run.has_two_writers);
         }))
       return Answer::no;
   }
-  if (!find_price(lab, remedy.of, remedy.by) ||
-      (fault.kind == FaultKind::pause && !find_doubling(lab, remedy.by)))
+  if (!find_price(cache, remedy.of, remedy.by) ||
+      (fault.kind == FaultKind::pause && !find_doubling(cache, remedy.by)))
     return Answer::waiting;
   return fails() ? Answer::no : Answer::yes;
 }
 
-bool find_remedy(Lab& lab, std::size_t row, std::size_t fault, const std::vector<std::size_t>& rivals) {
-  const Ending harm = lab.row(row).cells[fault].ending();
+bool find_remedy(RunCache& cache, std::size_t row, std::size_t fault,
+                 const std::vector<std::size_t>& rivals) {
+  const Ending harm = cache.row(row).cells[fault].ending();
   // Where chance decides, a run with few survivors is close to a full stop.
-  const Ending good = lab.row(row).cells[fault].varies ? Ending::degraded : std::min(harm, Ending::impaired);
+  const Ending good =
+      cache.row(row).cells[fault].varies ? Ending::degraded : std::min(harm, Ending::impaired);
   std::vector<Bound> bounds{{good}};
   // If nothing else helps, even a full stop is better than a split brain, and one writer is better than two.
   if (harm >= Ending::unsafe_for_a_while) bounds.push_back({Ending::unsafe_for_a_while});
-  else if (harm == Ending::degraded && lab.row(row).cells[fault].has_two_writers)
+  else if (harm == Ending::degraded && cache.row(row).cells[fault].has_two_writers)
     bounds.push_back({Ending::impaired, true});
   for (const Bound& bound : bounds)
     for (const std::size_t rival : rivals) {
-      const Answer answer = confirm(lab, {row, fault, rival}, bound);
-      if (answer == Answer::yes) lab.advice().remedies.push_back({row, fault, rival});
+      const Answer answer = confirm(cache, {row, fault, rival}, bound);
+      if (answer == Answer::yes) cache.advice().remedies.push_back({row, fault, rival});
       if (answer != Answer::no) return answer == Answer::yes;
     }
   return true;
@@ -137,28 +139,29 @@ bool find_remedy(Lab& lab, std::size_t row, std::size_t fault, const std::vector
 
 }  // namespace
 
-bool find_remedies(Lab& lab, std::size_t row) {
-  const std::vector<std::size_t> rivals = rivals_of(lab, row);
+bool find_remedies(RunCache& cache, std::size_t row) {
+  const std::vector<std::size_t> rivals = rivals_of(cache, row);
   bool is_done = true;
-  for (const Risk& risk : risks_of(lab.advice(), row))
-    is_done = find_remedy(lab, row, risk.fault, rivals) && is_done;
+  for (const Risk& risk : risks_of(cache.advice(), row))
+    is_done = find_remedy(cache, row, risk.fault, rivals) && is_done;
   return is_done;
 }
 
-bool find_price(Lab& lab, std::size_t from, std::size_t to) {
-  const FaultList faults = lab.faults_that([](const Fault& fault) { return !fault.is_aside; });
-  if (!lab.need(to, faults, 1)) return false;
+bool find_price(RunCache& cache, std::size_t from, std::size_t to) {
+  const FaultList faults = cache.faults_that([](const Fault& fault) { return !fault.is_aside; });
+  if (!cache.need(to, faults, 1)) return false;
   const auto compare = [&](std::size_t f) {
     const auto seems_worse = [&] {
-      const Cell &before = lab.row(from).cells[f], &after = lab.row(to).cells[f];
+      const Cell &before = cache.row(from).cells[f], &after = cache.row(to).cells[f];
       return after.ending() > before.ending() ||
              (after.ending() == before.ending() && after.ending() >= Ending::degraded &&
               after.like_worst * before.runs > before.like_worst * after.runs);
     };
-    if ((seems_worse() || lab.row(from).cells[f].varies) && !lab.need(to, {f}, lab.seeds())) return false;
-    if (!seems_worse() || (!lab.row(from).cells[f].varies && !lab.row(to).cells[f].varies)) return true;
-    const bool has_before = lab.need_runs(from, f, kVaryingRuns);
-    return lab.need_runs(to, f, kVaryingRuns) && has_before;
+    if ((seems_worse() || cache.row(from).cells[f].varies) && !cache.need(to, {f}, cache.seeds()))
+      return false;
+    if (!seems_worse() || (!cache.row(from).cells[f].varies && !cache.row(to).cells[f].varies)) return true;
+    const bool has_before = cache.need_runs(from, f, kVaryingRuns);
+    return cache.need_runs(to, f, kVaryingRuns) && has_before;
   };
   return std::ranges::count_if(faults, compare) == std::ssize(faults);
 }

@@ -2,7 +2,7 @@
 // Finds the changes that remove the risks of a setting, confirms them with new seeds, and measures their
 // price.
 
-#include "sim/clusters/advice/search/lab.hpp"
+#include "sim/clusters/advice/search/run_cache.hpp"
 
 namespace netsplit::advice {
 
@@ -12,8 +12,8 @@ inline constexpr std::size_t kVaryingRuns = 20;
 // These return false while runs are missing.
 
 /// Adds to Advice::remedies. Requires that the row has run the catalogue.
-bool find_remedies(Lab& lab, std::size_t row);
+bool find_remedies(RunCache& cache, std::size_t row);
 /// Makes the runs that worse_faults() needs to compare two rows.
-bool find_price(Lab& lab, std::size_t from, std::size_t to);
+bool find_price(RunCache& cache, std::size_t from, std::size_t to);
 
 }  // namespace netsplit::advice

@@ -40,36 +40,38 @@ Search::Search(Study study, const batch::Prepared& prepared, const Registry& reg
                const SearchOptions& options)
     : prepared_(prepared),
       registry_(registry),
-      lab_(std::move(study), prepared, registry, options.grid),
+      cache_(std::move(study), prepared, registry, options.grid),
       keeps_rows_(options.keeps_rows),
       is_exhaustive_(options.is_exhaustive),
-      gate_(lab_.faults_that([&](const Fault& fault) {
-        return fault.must_survive || fault.demand || fault.longest == safe_pause(lab_.study().longest_pause);
+      gate_(cache_.faults_that([&](const Fault& fault) {
+        return fault.must_survive || fault.demand ||
+               fault.longest == safe_pause(cache_.study().longest_pause);
       })),
-      priced_(lab_.faults_that([](const Fault& fault) {
+      priced_(cache_.faults_that([](const Fault& fault) {
         return (fault.kind != FaultKind::restart && !fault.is_aside) || fault.per_year > 0;
       })),
-      counted_(lab_.faults_that([](const Fault& fault) { return !fault.is_aside; })) {
+      counted_(cache_.faults_that([](const Fault& fault) { return !fault.is_aside; })) {
   for (const Settings& settings : options.changes)
-    if (const auto row = lab_.propose(settings, 0)) lab_.advice().rows[*row].candidate.is_variation = false;
-  if (options.defaults) lab_.advice().usual = lab_.add(*options.defaults);
+    if (const auto row = cache_.propose(settings, 0))
+      cache_.advice().rows[*row].candidate.is_variation = false;
+  if (options.defaults) cache_.advice().usual = cache_.add(*options.defaults);
 }
 
 std::vector<RunOrder> Search::next() {
   while (stage_ != Stage::done)
-    if (!advance()) return lab_.orders(keeps_rows_);
+    if (!advance()) return cache_.orders(keeps_rows_);
   return {};
 }
 
 void Search::choose(std::size_t row) {
-  INVARIANT(stage_ == Stage::done && row < lab_.advice().rows.size(), "a choice follows a whole search");
+  INVARIANT(stage_ == Stage::done && row < cache_.advice().rows.size(), "a choice follows a whole search");
   chosen_ = row;
   stage_ = Stage::rank;
 }
 
 /// A stage is over when it has all its runs, and a further pass has asked for none.
 bool Search::advance() {
-  const std::uint64_t revision = lab_.revision();
+  const std::uint64_t revision = cache_.revision();
   const auto examine_all = [&] {
     return all_done(described(), [&](std::size_t row) { return examine(row); });
   };
@@ -78,10 +80,10 @@ bool Search::advance() {
   if (stage_ == Stage::rank && !rank()) return false;
   if (stage_ >= Stage::examine && !(repair() && examine_all())) return false;
   if (stage_ == Stage::remedies && !(add_remedies() && run_shown_faults())) return false;
-  if (lab_.revision() != revision) return true;
-  if (stage_ == Stage::rank) ranked_ = lab_.advice();
+  if (cache_.revision() != revision) return true;
+  if (stage_ == Stage::rank) ranked_ = cache_.advice();
   const bool is_refuted =
-      stage_ > Stage::rank && !chosen_ && std::ranges::count(shortlist(lab_.advice()), ranked_.focus) == 0;
+      stage_ > Stage::rank && !chosen_ && std::ranges::count(shortlist(cache_.advice()), ranked_.focus) == 0;
   stage_ = is_refuted ? Stage::rank : static_cast<Stage>(static_cast<int>(stage_) + 1);
   if (stage_ == Stage::done) finish();
   return true;
@@ -89,33 +91,33 @@ bool Search::advance() {
 
 /// The outage of every other full stop depends on it.
 bool Search::time_full_stop() {
-  const FaultList faults = lab_.faults_that([](const Fault& fault) { return fault.name == kFullStop; });
-  if (faults.empty() || lab_.study().times.is_restart_measured) return true;
-  const std::size_t row = leading_row(lab_.advice());
-  if (!lab_.need(row, faults, 1)) return false;
+  const FaultList faults = cache_.faults_that([](const Fault& fault) { return fault.name == kFullStop; });
+  if (faults.empty() || cache_.study().times.is_restart_measured) return true;
+  const std::size_t row = leading_row(cache_.advice());
+  if (!cache_.need(row, faults, 1)) return false;
   std::vector<Outcome> runs;
-  for (const std::size_t trial : lab_.trials_of(faults.front()))
-    runs.push_back(lab_.runs(row, trial).front());
-  measure_full_stop(runs, lab_.advice().study);
+  for (const std::size_t trial : cache_.trials_of(faults.front()))
+    runs.push_back(cache_.runs(row, trial).front());
+  measure_full_stop(runs, cache_.advice().study);
   return true;
 }
 
 /// A review shows a first result from these runs. The defaults can excuse a fault, so they meet it too.
 bool Search::run_own_settings() {
-  const std::optional<std::size_t> usual = lab_.advice().usual;
+  const std::optional<std::size_t> usual = cache_.advice().usual;
   if (!usual) return true;
   const auto run_defaults = [&](std::size_t f) {
-    return !lab_.row(0).cells[f].has_split_brain() || !rules_of(lab_.study()).excuses_defaults ||
-           lab_.need(*usual, {f}, 1);
+    return !cache_.row(0).cells[f].has_split_brain() || !rules_of(cache_.study()).excuses_defaults ||
+           cache_.need(*usual, {f}, 1);
   };
-  if (!lab_.need(0, counted_, 1) || !all_done(counted_, run_defaults)) return false;
-  first_ = lab_.advice();
+  if (!cache_.need(0, counted_, 1) || !all_done(counted_, run_defaults)) return false;
+  first_ = cache_.advice();
   return true;
 }
 
 /// A review takes the first change that passes, so it tests one at a time.
 std::vector<std::size_t> Search::contenders() {
-  const Advice& advice = lab_.advice();
+  const Advice& advice = cache_.advice();
   return advice.usual ? std::vector{advice.focus} : shortlist(advice);
 }
 
@@ -123,7 +125,7 @@ std::vector<std::size_t> Search::contenders() {
 std::vector<std::size_t> Search::finalists() {
   // A row with more changes must save 10 %, and one with fewer may cost more. The rest is room for chance.
   constexpr double kWithMoreChanges = 1.05, kWithFewerChanges = 2;
-  const Advice& advice = lab_.advice();
+  const Advice& advice = cache_.advice();
   const Assessment& leader = advice.rows[advice.focus];
   std::vector<std::size_t> rows = contenders();
   std::erase_if(rows, [&](std::size_t r) {
@@ -137,7 +139,7 @@ std::vector<std::size_t> Search::finalists() {
 
 /// Runs can only add objections to a row. So a row that has too many after a few runs cannot win.
 bool Search::rank() {
-  Advice& advice = lab_.advice();
+  Advice& advice = cache_.advice();
   advice.focus = chosen_.value_or(leading_row(advice));
   std::vector<std::size_t> all, shown = contenders(), passing = contenders();
   for (std::size_t r = 0; r < advice.rows.size(); ++r)
@@ -145,38 +147,38 @@ bool Search::rank() {
   if (!advice.usual) std::ranges::copy(matrix_columns(advice), std::back_inserter(shown));
   std::erase_if(passing, [&](std::size_t r) { return !advice.rows[r].passes(); });
   const std::tuple<std::vector<std::size_t>, FaultList, std::size_t> steps[] = {
-      {all, counted_, is_exhaustive_ ? lab_.seeds() : 0},
+      {all, counted_, is_exhaustive_ ? cache_.seeds() : 0},
       {advice.usual ? contenders() : all, gate_, 1},
       {shown, priced_, 1},
       {passing, counted_, 1},
-      {finalists(), priced_, lab_.seeds()},
-      {finalists(), uncertain_faults(advice, finalists()), 4 * lab_.seeds()},
-      {{advice.focus}, counted_, lab_.seeds()}};
-  const std::uint64_t revision = lab_.revision();
+      {finalists(), priced_, cache_.seeds()},
+      {finalists(), uncertain_faults(advice, finalists()), 4 * cache_.seeds()},
+      {{advice.focus}, counted_, cache_.seeds()}};
+  const std::uint64_t revision = cache_.revision();
   for (const auto& step : steps) {
     if (!all_done(std::get<0>(step),
-                  [&](std::size_t r) { return lab_.need(r, std::get<1>(step), std::get<2>(step)); }))
+                  [&](std::size_t r) { return cache_.need(r, std::get<1>(step), std::get<2>(step)); }))
       return false;
-    if (lab_.revision() != revision) break;
+    if (cache_.revision() != revision) break;
   }
   return true;
 }
 
 /// Moves the focus to a variation of the winner that has fewer split brains after restarts.
 bool Search::repair() {
-  const Candidate winner = lab_.row(ranked_.focus).candidate;
+  const Candidate winner = cache_.row(ranked_.focus).candidate;
   if (winner.configurations.size() > 1) return true;
   std::size_t best = ranked_.focus;
-  for (const Variation& variation : subject_of(lab_.study().system).variations(winner, lab_.study())) {
+  for (const Variation& variation : subject_of(cache_.study().system).variations(winner, cache_.study())) {
     if (!variation.is_repair) continue;
     // Each repair keeps those before it.
     Settings settings = variation.settings;
-    settings.insert(lab_.row(best).candidate.settings.begin(), lab_.row(best).candidate.settings.end());
-    const auto row = lab_.propose(settings, best);
+    settings.insert(cache_.row(best).candidate.settings.begin(), cache_.row(best).candidate.settings.end());
+    const auto row = cache_.propose(settings, best);
     if (!row) continue;
-    if (!lab_.need(*row, counted_, lab_.seeds())) return false;
-    if (lab_.row(*row).restart_splits >= lab_.row(best).restart_splits) continue;
-    Advice& advice = lab_.advice();
+    if (!cache_.need(*row, counted_, cache_.seeds())) return false;
+    if (cache_.row(*row).restart_splits >= cache_.row(best).restart_splits) continue;
+    Advice& advice = cache_.advice();
     advice.focus = best = *row;
     advice.rows[best].candidate.label = winner.label;
     advice.rows[best].candidate.timeouts = winner.timeouts;
@@ -185,7 +187,7 @@ bool Search::repair() {
 }
 
 std::vector<std::size_t> Search::described() {
-  const Advice& advice = lab_.advice();
+  const Advice& advice = cache_.advice();
   std::vector<std::size_t> rows{advice.focus};
   for (const std::optional<std::size_t>& row : {present_row(advice), fast_row(advice)})
     if (row && std::ranges::count(rows, *row) == 0) rows.push_back(*row);
@@ -193,56 +195,59 @@ std::vector<std::size_t> Search::described() {
 }
 
 bool Search::examine(std::size_t row) {
-  const FaultList aside = lab_.faults_that([](const Fault& fault) { return fault.is_aside; });
-  if (!lab_.need(row, counted_, lab_.seeds()) || (row == lab_.advice().focus && !lab_.need(row, aside, 1)))
+  const FaultList aside = cache_.faults_that([](const Fault& fault) { return fault.is_aside; });
+  if (!cache_.need(row, counted_, cache_.seeds()) ||
+      (row == cache_.advice().focus && !cache_.need(row, aside, 1)))
     return false;
   const auto deepen = [&](std::size_t f) {
-    const bool has_goal = lab_.study().goal.contains(Demand::failover);
-    const bool depends_on_phases = !rules_of(lab_.study()).has_one_timeout;
-    const bool times_failover = lab_.study().faults[f].must_survive && (has_goal || depends_on_phases);
+    const bool has_goal = cache_.study().goal.contains(Demand::failover);
+    const bool depends_on_phases = !rules_of(cache_.study()).has_one_timeout;
+    const bool times_failover = cache_.study().faults[f].must_survive && (has_goal || depends_on_phases);
     // Without a goal, the first fault stands for all.
     const bool needs_more = times_failover && depends_on_phases && (f == 0 || has_goal);
-    const Cell& cell = lab_.row(row).cells[f];
+    const Cell& cell = cache_.row(row).cells[f];
     return !(cell.varies || cell.has_near_miss || times_failover) ||
-           lab_.need_runs(row, f, (needs_more ? 4 : 1) * kVaryingRuns);
+           cache_.need_runs(row, f, (needs_more ? 4 : 1) * kVaryingRuns);
   };
-  return all_done(counted_, deepen) && find_limits(lab_, row);
+  return all_done(counted_, deepen) && find_limits(cache_, row);
 }
 
 bool Search::add_remedies() {
-  lab_.advice().remedies.clear();
-  const std::size_t focus = lab_.advice().focus, present = present_row(lab_.advice()).value_or(focus);
-  if (present != focus && !(find_price(lab_, present, focus) && find_price(lab_, focus, present)))
+  cache_.advice().remedies.clear();
+  const std::size_t focus = cache_.advice().focus, present = present_row(cache_.advice()).value_or(focus);
+  if (present != focus && !(find_price(cache_, present, focus) && find_price(cache_, focus, present)))
     return false;
-  const bool has_focus = find_remedies(lab_, focus);
-  const std::optional<std::size_t> usual = lab_.advice().usual;
+  const bool has_focus = find_remedies(cache_, focus);
+  const std::optional<std::size_t> usual = cache_.advice().usual;
   if (!usual) return has_focus;
   const auto run_defaults = [&](std::size_t f) {
-    return lab_.row(present).cells[f].ending() < Ending::degraded ||
-           lab_.need(*usual, {f}, lab_.runs(present, lab_.trials_of(f).front()).size());
+    return cache_.row(present).cells[f].ending() < Ending::degraded ||
+           cache_.need(*usual, {f}, cache_.runs(present, cache_.trials_of(f).front()).size());
   };
-  return all_done(counted_, run_defaults) && (present == focus || find_remedies(lab_, present)) && has_focus;
+  return all_done(counted_, run_defaults) && (present == focus || find_remedies(cache_, present)) &&
+         has_focus;
 }
 
 /// A fault that is only shown compares the settings, so each described or competing one meets it.
 bool Search::run_shown_faults() {
-  const FaultList faults =
-      lab_.faults_that([](const Fault& fault) { return fault.is_aside && fault.kind != FaultKind::restart; });
-  const Advice& advice = lab_.advice();
+  const FaultList faults = cache_.faults_that(
+      [](const Fault& fault) { return fault.is_aside && fault.kind != FaultKind::restart; });
+  const Advice& advice = cache_.advice();
   const std::vector<std::size_t> in_full = described();
   std::vector<std::size_t> rows = in_full;
   for (std::size_t r = 0; r < advice.rows.size() && !advice.usual; ++r)
     if (!advice.rows[r].candidate.is_variation) rows.push_back(r);
   return all_done(rows, [&](std::size_t row) {
-    const bool has_lost = !is_exhaustive_ && !lab_.row(row).passes() && std::ranges::count(in_full, row) == 0;
-    return lab_.need(row, faults, has_lost ? 1 : lab_.seeds());
+    const bool has_lost =
+        !is_exhaustive_ && !cache_.row(row).passes() && std::ranges::count(in_full, row) == 0;
+    return cache_.need(row, faults, has_lost ? 1 : cache_.seeds());
   });
 }
 
 void Search::finish() {
-  Advice& advice = lab_.advice();
+  Advice& advice = cache_.advice();
   for (const std::size_t f : counted_)
-    INVARIANT(lab_.trials_of(f).empty() || advice.rows[advice.focus].cells[f].worst,
+    INVARIANT(cache_.trials_of(f).empty() || advice.rows[advice.focus].cells[f].worst,
               "the answer's setting has met each fault that counts");
   for (const Remedy& remedy : advice.remedies)
     INVARIANT(remedy.by != remedy.of && advice.rows[remedy.by].cells[remedy.fault].worst,

@@ -2,7 +2,7 @@
 // Finds the advice for a study in stages, without running its whole grid. It hands out runs and takes their
 // results. It starts no process and opens no file. docs/reference/review.md describes the stages.
 
-#include "sim/clusters/advice/search/lab.hpp"
+#include "sim/clusters/advice/search/run_cache.hpp"
 
 namespace netsplit::advice {
 
@@ -28,17 +28,19 @@ class Search {
   /// Returns the runs to make now, in any order. Requires the results of the previous call. Empty at the end.
   std::vector<RunOrder> next();
   /// Makes one of them. It changes nothing, so any thread or a forked process can call it.
-  RunResult run(const RunOrder& order) const { return carry_out(order, prepared_, lab_.study(), registry_); }
+  RunResult run(const RunOrder& order) const {
+    return carry_out(order, prepared_, cache_.study(), registry_);
+  }
   /// `order` is a position in the result of next(). Requires rows that have finished.
-  void take(std::size_t order, const RunResult& result) { lab_.take(order, result); }
+  void take(std::size_t order, const RunResult& result) { cache_.take(order, result); }
 
   /// Continues a search that has ended, with that row as its choice.
   void choose(std::size_t row);
   /// Before the end, its rows have the runs so far.
-  const Advice& advice() { return lab_.advice(); }
+  const Advice& advice() { return cache_.advice(); }
   /// In a review: the advice when the user's settings had met each fault once. Empty until then.
   const std::optional<Advice>& first_advice() const { return first_; }
-  const std::vector<batch::Row>& plan_rows() const { return lab_.plan_rows(); }
+  const std::vector<batch::Row>& plan_rows() const { return cache_.plan_rows(); }
 
  private:
   enum class Stage : std::uint8_t { full_stop, own, rank, examine, remedies, done };
@@ -61,7 +63,7 @@ class Search {
 
   const batch::Prepared& prepared_;
   const Registry& registry_;
-  Lab lab_;
+  RunCache cache_;
   bool keeps_rows_, is_exhaustive_;
   /// The faults that reject most settings, those that the cost needs, and all that can be a risk.
   FaultList gate_, priced_, counted_;

@@ -1,4 +1,4 @@
-#include "sim/clusters/advice/search/lab.hpp"
+#include "sim/clusters/advice/search/run_cache.hpp"
 
 #include <algorithm>
 
@@ -9,7 +9,8 @@
 
 namespace netsplit::advice {
 
-Lab::Lab(Study study, const batch::Prepared& prepared, const Registry& registry, const GridRuns& grid)
+RunCache::RunCache(Study study, const batch::Prepared& prepared, const Registry& registry,
+                   const GridRuns& grid)
     : prepared_(prepared),
       registry_(registry),
       endings_(prepared.measures),
@@ -26,7 +27,7 @@ Lab::Lab(Study study, const batch::Prepared& prepared, const Registry& registry,
   }
 }
 
-Advice& Lab::advice() {
+Advice& RunCache::advice() {
   for (std::size_t r = 0; r < rows_.size(); ++r) {
     if (!std::exchange(rows_[r].is_stale, false)) continue;
     advice_.rows[r] = assess(advice_.rows[r].candidate, rows_[r].runs, study());
@@ -35,13 +36,13 @@ Advice& Lab::advice() {
   return advice_;
 }
 
-std::optional<std::size_t> Lab::propose(const Settings& settings, std::size_t from) {
+std::optional<std::size_t> RunCache::propose(const Settings& settings, std::size_t from) {
   const Settings& present = advice_.rows[from].candidate.settings;
   if (!subject_of(study().system).key_changes(settings, &present, study()).can_be_recommended()) return {};
   return add(settings);
 }
 
-std::optional<std::size_t> Lab::add(const Settings& settings) {
+std::optional<std::size_t> RunCache::add(const Settings& settings) {
   for (std::size_t r = 0; r < rows_.size(); ++r)
     if (advice_.rows[r].candidate.settings == settings) return r;
   // Warnings depend on the number of members, so one scenario of each size shows them all.
@@ -67,27 +68,27 @@ std::optional<std::size_t> Lab::add(const Settings& settings) {
   return rows_.size() - 1;
 }
 
-void Lab::set_limits(std::size_t row, const Limits& limits) {
+void RunCache::set_limits(std::size_t row, const Limits& limits) {
   rows_[row].limits = limits;
   apply_limits(limits, study(), advice_.rows[row]);
 }
 
-std::size_t Lab::seeds_for(std::size_t runs, std::size_t trials) const {
+std::size_t RunCache::seeds_for(std::size_t runs, std::size_t trials) const {
   const std::size_t each = trials * (study().members() <= 12 ? 1 : study().members() <= 24 ? 2 : 4);
   return (runs + each - 1) / std::max<std::size_t>(each, 1);
 }
 
-std::size_t Lab::conditions(std::size_t row) const {
+std::size_t RunCache::conditions(std::size_t row) const {
   return std::max<std::size_t>(advice_.rows[row].candidate.configurations.size(), 1);
 }
 
-std::vector<std::string> Lab::sets_of(const Settings& settings, std::size_t trial) const {
+std::vector<std::string> RunCache::sets_of(const Settings& settings, std::size_t trial) const {
   const Trial& own = study().trials[trial];
   return subject_of(study().system)
       .sets_for(settings, study().faults[own.fault], own, prepared_.scenarios[trial].tree);
 }
 
-Lab::RunKey Lab::key_of(std::size_t row, std::size_t trial) {
+RunCache::RunKey RunCache::key_of(std::size_t row, std::size_t trial) {
   const auto [known, is_new] = rows_[row].keys.emplace(trial, RunKey{trial});
   if (!is_new) return known->second;
   const auto number_of = [&](const Settings& settings) {
@@ -102,7 +103,7 @@ Lab::RunKey Lab::key_of(std::size_t row, std::size_t trial) {
   return known->second;
 }
 
-const Outcome* Lab::find(std::size_t row, std::size_t trial, std::size_t number, Duration lasts) {
+const Outcome* RunCache::find(std::size_t row, std::size_t trial, std::size_t number, Duration lasts) {
   RunKey key = key_of(row, trial);
   key.seed = number / conditions(row);
   key.condition = number % conditions(row);
@@ -112,7 +113,7 @@ const Outcome* Lab::find(std::size_t row, std::size_t trial, std::size_t number,
   return nullptr;
 }
 
-bool Lab::need(std::size_t row, const FaultList& faults, std::size_t seeds) {
+bool RunCache::need(std::size_t row, const FaultList& faults, std::size_t seeds) {
   bool has_all = true;
   for (const std::size_t fault : faults)
     for (const std::size_t trial : trials_[fault]) {
@@ -129,12 +130,12 @@ bool Lab::need(std::size_t row, const FaultList& faults, std::size_t seeds) {
   return has_all;
 }
 
-bool Lab::need_runs(std::size_t row, std::size_t fault, std::size_t runs) {
+bool RunCache::need_runs(std::size_t row, std::size_t fault, std::size_t runs) {
   return need(row, {fault}, std::max(seeds(), seeds_for(runs, trials_[fault].size())));
 }
 
-std::optional<std::vector<Outcome>> Lab::probe(std::size_t row, const std::vector<std::size_t>& trials,
-                                               Duration lasts, std::size_t seeds) {
+std::optional<std::vector<Outcome>> RunCache::probe(std::size_t row, const std::vector<std::size_t>& trials,
+                                                    Duration lasts, std::size_t seeds) {
   std::vector<Outcome> runs;
   for (const std::size_t trial : trials)
     for (std::size_t number = 0; number < seeds * conditions(row); ++number)
@@ -143,7 +144,7 @@ std::optional<std::vector<Outcome>> Lab::probe(std::size_t row, const std::vecto
   return runs;
 }
 
-std::uint64_t Lab::number_run(const RunKey& key, std::size_t row) {
+std::uint64_t RunCache::number_run(const RunKey& key, std::size_t row) {
   const Candidate& candidate = advice_.rows[row].candidate;
   Overrides overrides{prepared_.plan.seeds.first + key.seed, {}, ""};
   if (candidate.configurations.empty()) {
@@ -162,7 +163,7 @@ std::uint64_t Lab::number_run(const RunKey& key, std::size_t row) {
   return prepared_.rows() + advice_.further.size() - 1;
 }
 
-std::vector<RunOrder> Lab::orders(bool keeps_rows) {
+std::vector<RunOrder> RunCache::orders(bool keeps_rows) {
   std::vector<RunOrder> orders;
   ordered_.clear();
   for (const auto& [key, row] : std::exchange(missing_, {})) {
@@ -180,7 +181,7 @@ std::vector<RunOrder> Lab::orders(bool keeps_rows) {
   return orders;
 }
 
-void Lab::take(std::size_t order, const RunResult& result) {
+void RunCache::take(std::size_t order, const RunResult& result) {
   INVARIANT(order < ordered_.size() && result.rows.size() <= ordered_[order].size(),
             "a result belongs to an order of the last round");
   advice_.search_runs += result.simulations;

@@ -15,10 +15,10 @@ namespace netsplit::advice {
 /// Positions in Study::faults.
 using FaultList = std::vector<std::size_t>;
 
-class Lab {
+class RunCache {
  public:
   /// `grid` has all runs of the plan, or is empty. `prepared` and `registry` must outlive the object.
-  Lab(Study study, const batch::Prepared& prepared, const Registry& registry, const GridRuns& grid);
+  RunCache(Study study, const batch::Prepared& prepared, const Registry& registry, const GridRuns& grid);
 
   /// Its rows sum up the runs that need() has found. add() invalidates references to them.
   Advice& advice();
