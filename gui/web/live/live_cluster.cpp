@@ -27,7 +27,8 @@ advice::Page page_so_far(const advice::Advice& advice, Language language) {
   constexpr std::size_t kMostColumns = 5;
   constexpr Text kSoFar{"The runs so far", "Las ejecuciones hechas hasta ahora"};
   const advice::Wording words(advice, language);
-  std::vector<std::size_t> rows = advice.usual ? std::vector<std::size_t>{0} : advice::matrix_columns(advice);
+  std::vector<std::size_t> rows =
+      advice.is_review() ? std::vector<std::size_t>{0} : advice::matrix_columns(advice);
   if (rows.front() != advice.focus) rows.push_back(advice.focus);
   rows.resize(std::min(rows.size(), kMostColumns));
   advice::Page page{.language = language, .main_columns = 1, .matrix = {{words(kSoFar)}}};

@@ -75,7 +75,7 @@ bool is_common(const Advice& advice, std::size_t fault) {
   const bool is_asked_for = own.must_survive || own.demand || !own.role.empty() || !own.is_clause;
   return rules.excuses_defaults && rules.has_resolver && !is_asked_for &&
          !advice.rows[advice.focus].cells[fault].has_split_brain() &&
-         (!advice.usual || is_usual(advice, advice.focus, fault));
+         (!advice.is_review() || is_usual(advice, advice.focus, fault));
 }
 
 std::vector<std::size_t> worse_faults(const Assessment& from, const Assessment& to, const Study& study) {

@@ -219,7 +219,7 @@ std::vector<std::size_t> shortlist(const Advice& advice) {
                         return std::tuple(objections_to(row), row.fragile_sizes.size(),
                                           row.unsafe ? static_cast<int>(row.lost.value_or(0) / kLossStep) : 0,
                                           row.missed.size() - is_slow, is_slow,
-                                          row.passes() && !advice.usual ? row.restart_splits : 0);
+                                          row.passes() && !advice.is_review() ? row.restart_splits : 0);
                       });
   // If all are too slow, only the fastest come close to the goal.
   const auto failover_of = [&](std::size_t r) { return advice.rows[r].failover.value_or(0); };
@@ -232,8 +232,8 @@ std::vector<std::size_t> shortlist(const Advice& advice) {
 }
 
 std::size_t leading_row(const Advice& advice) {
-  return advice.usual ? shortlist(advice).front()
-                      : cheapest(advice.rows, shortlist(advice), rates_of(advice.study));
+  return advice.is_review() ? shortlist(advice).front()
+                            : cheapest(advice.rows, shortlist(advice), rates_of(advice.study));
 }
 
 Finding finding_of(const Advice& advice) {
@@ -252,7 +252,7 @@ Finding finding_of(const Advice& advice) {
 void apply_rule(Advice& advice) {
   advice.focus = leading_row(advice);
   advice.finding = finding_of(advice);
-  if (advice.is_recommended() && !advice.usual)
+  if (advice.is_recommended() && !advice.is_review())
     advice.wins = wins_under_other_rates(advice.rows, shortlist(advice), rates_of(advice.study));
 }
 
@@ -332,7 +332,7 @@ std::vector<std::size_t> same_strategy(const Advice& advice) {
 }
 
 std::optional<std::size_t> present_row(const Advice& advice) {
-  if (advice.usual) return 0;
+  if (advice.is_review()) return 0;
   const auto rows = rows_that(advice, [&](const Assessment& row) {
     return std::ranges::all_of(advice.study.present, [&](const std::string& set) {
       const auto own = row.candidate.settings.find(parameter_of(set));

@@ -122,8 +122,14 @@ struct FurtherRun {
   Overrides overrides;
 };
 
+enum class Purpose : std::uint8_t {
+  choose,  ///< finds the best of the competing settings
+  review,  ///< judges the user's settings, and finds the smallest change that passes the rule
+};
+
 struct Advice {
   Study study;
+  Purpose purpose = Purpose::choose;
   std::vector<Assessment> rows{};
   Finding finding = Finding::incomplete;
   /// The row that the answer describes: the winner, or else the one that came closest.
@@ -138,11 +144,12 @@ struct Advice {
   std::vector<FurtherRun> further{};
   /// The simulations that the search has made, and their events.
   std::uint64_t search_runs = 0, search_events = 0;
-  /// In a review: the row with the system's defaults. The user's settings are then the first row.
+  /// The row with the system's defaults. Nothing if they cannot run, and outside of a review.
   std::optional<std::size_t> usual{};
   /// In a review: the titles of cuts that are not in the catalogue, and that split the user's cluster.
   std::vector<UserText> hunted{};
 
+  bool is_review() const { return purpose == Purpose::review; }
   bool is_recommended() const { return finding == Finding::recommended; }
 };
 

@@ -145,7 +145,7 @@ std::string Wording::conflict() const {
               flaw = format(language_, kButThen, objections(row).front());
   if (fast.missed.contains(Demand::failover)) {
     other = format(language_,
-                   tested_or(study.has_own_timeouts || advice_.usual ? kTheMinimum : kTheGivenSettings),
+                   tested_or(study.has_own_timeouts || advice_.is_review() ? kTheMinimum : kTheGivenSettings),
                    terms_of(study).timeout);
     if (const std::string key = subject_of(study.system).slowing_key(fast.candidate); !key.empty())
       other = key;

@@ -195,15 +195,16 @@ std::string Wording::explanation() const {
 
 std::string Wording::closest() const {
   // The verdict of a review has already said what is wrong with these settings.
-  if (advice_.usual && advice_.focus == 0) return format(language_, kNoChangeHelps);
+  if (advice_.is_review() && advice_.focus == 0) return format(language_, kNoChangeHelps);
   const UserText& warning = focus_.candidate.warning;
   const auto& evidence = focus_.unsafe ? focus_.unsafe : focus_.single_point;
   const std::string best = setting(focus_.candidate);
   if (!evidence) return format(language_, kClosest, best, format(language_, kWarnsOf, warning));
   const auto [when, what] = risk_parts(advice_.focus, evidence->fault);
   // A review prints the lines that differ from the user's files.
-  return as_paragraph({format(language_, advice_.usual ? kEvenWithChange : kClosest, best, what + " " + when),
-                       warning.empty() ? "" : format(language_, kItsWarning, warning)});
+  return as_paragraph(
+      {format(language_, advice_.is_review() ? kEvenWithChange : kClosest, best, what + " " + when),
+       warning.empty() ? "" : format(language_, kItsWarning, warning)});
 }
 
 std::string Wording::unavailable(const Candidate& candidate) const {
@@ -242,7 +243,7 @@ std::string Wording::difference(std::size_t row) const {
   const bool has_more_defaults =
       own.strategy == focus_.candidate.strategy &&
       (own.timeouts.empty() || own.timeouts.size() < focus_.candidate.timeouts.size());
-  if (row != advice_.focus && (own.is_variation || advice_.usual || has_more_defaults))
+  if (row != advice_.focus && (own.is_variation || advice_.is_review() || has_more_defaults))
     return subject_of(advice_.study.system).change(own, focus_.candidate, advice_.study);
   if (own.timeouts == focus_.candidate.timeouts) return own.strategy;
   return own.strategy == focus_.candidate.strategy && !own.timeouts.empty()
@@ -274,7 +275,7 @@ std::string Wording::firmness() const {
 
 std::vector<std::string> Wording::discovery_advice() const {
   const std::vector<Fault>& faults = advice_.study.faults;
-  const std::size_t row = advice_.usual ? 0 : advice_.focus;
+  const std::size_t row = advice_.is_review() ? 0 : advice_.focus;
   std::vector<std::string> lines;
   for (const Risk& risk : risks_of(advice_, row)) {
     if (faults[risk.fault].kind != FaultKind::restart) continue;

@@ -128,11 +128,12 @@ class AkkaReviewer {
   advice::SearchOptions search_options(const Parameters& own, const advice::Study& study) const {
     advice::SearchOptions options{.keeps_rows = options_.is_exhaustive,
                                   .is_exhaustive = options_.is_exhaustive,
+                                  .purpose = advice::Purpose::review,
                                   .defaults = advice::settings_of(defaults_)};
     if (!study.restarts.discovery.empty() && study.restarts.discovery != config::kBootstrap)
-      options.defaults->emplace(config::kDiscovery, config::kBootstrap);
+      options.defaults.emplace(config::kDiscovery, config::kBootstrap);
     // Fixed addresses are no default, so their risk in a rollout is not a usual one.
-    if (study.restarts.keeps_addresses) options.defaults->emplace(config::kMinReady, "20s");
+    if (study.restarts.keeps_addresses) options.defaults.emplace(config::kMinReady, "20s");
     for (const Parameters& other : alternatives_to(own, defaults_, study, campaign_.cluster))
       options.changes.push_back(advice::settings_of(other));
     return options;

@@ -58,6 +58,7 @@ PendingReview begin_database_review(config::Settings settings, const advice::Cam
       study, examination->prepared, registry,
       advice::SearchOptions{.keeps_rows = options.is_exhaustive,
                             .is_exhaustive = options.is_exhaustive,
+                            .purpose = advice::Purpose::review,
                             .defaults = version_of(own),
                             .changes = advice::database_changes(own, study)});
   return {search, [review, examination, search, cluster = campaign.cluster, &options]() mutable {

@@ -53,8 +53,8 @@ PendingReview begin_erlang_review(config::Settings settings, const advice::Campa
       std::make_shared<Examination>(Examination{prepare_review(settings.parameters, campaign, registry)});
   advice::Study study = study_in(examination->prepared, campaign.request.names);
   study.title = say(kErlangNodes, study.members());
-  const auto search = std::make_shared<advice::Search>(study, examination->prepared, registry,
-                                                       advice::SearchOptions{.defaults = advice::Settings{}});
+  const auto search = std::make_shared<advice::Search>(
+      study, examination->prepared, registry, advice::SearchOptions{.purpose = advice::Purpose::review});
   return {search, [settings = std::move(settings), examination, search, &options] {
             finish_search(*search, options);
             return erlang_concluded({settings}, examination, *search);

@@ -271,7 +271,7 @@ std::string Akka::needs(const Advice& advice, Language language) const {
   const std::vector<std::size_t>& zones = advice.study.zones;
   const std::size_t members = advice.study.members();
   const config::FieldNames& names = advice.study.names;
-  const bool can_vary = names.has(Field::over) && !advice.usual;
+  const bool can_vary = names.has(Field::over) && !advice.is_review();
   std::string text;
   if (!has_default_strategy(advice)) text = kNeedsStrategies.in(language);
   else if (advice.finding == Finding::unsafe)

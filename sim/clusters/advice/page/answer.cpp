@@ -94,10 +94,10 @@ class AnswerMaker {
     const bool is_safe = present_ && verdict_.faults.empty() && !differs();
     page_.leads = {as_paragraph({verdict_.reasons, is_safe ? words_.lost_writes(advice_.focus) : ""})};
     if (!rules_of(study_).has_resolver) return;
-    const std::string headline = present_ && !advice_.usual ? words_.headline() : "";
-    if (!advice_.is_recommended() && (!advice_.usual || advice_.finding != Finding::untested))
+    const std::string headline = present_ && !advice_.is_review() ? words_.headline() : "";
+    if (!advice_.is_recommended() && (!advice_.is_review() || advice_.finding != Finding::untested))
       page_.leads.push_back(as_paragraph({headline, words_.explanation()}));
-    if (!advice_.is_recommended() || advice_.usual) return;
+    if (!advice_.is_recommended() || advice_.is_review()) return;
     page_.leads.push_back(as_paragraph({headline, present_ ? "" : words_.promise()}));
     page_.fix =
         fix_with(words_(kPasteInto, terms_of(study_).settings_file),
@@ -106,7 +106,7 @@ class AnswerMaker {
 
   /// A review whose settings pass the rule has no fix. The remedy of this risk then takes its place.
   std::optional<Risk> urgent_risk() const {
-    if (!advice_.usual || differs()) return {};
+    if (!advice_.is_review() || differs()) return {};
     for (const Risk& risk : risks_of(advice_)) {
       const bool is_own = rules_of(study_).has_resolver
                               ? risk.fault == verdict_.restart && !focus_.single_point

@@ -188,7 +188,7 @@ class PageMaker {
     std::vector<std::size_t> others = same_strategy(advice_);
     std::ranges::copy(other_strategies(advice_), std::back_inserter(others));
     for (const std::size_t r : others) {
-      if (advice_.usual || r == advice_.focus || words_.objection(r).empty()) continue;
+      if (advice_.is_review() || r == advice_.focus || words_.objection(r).empty()) continue;
       // Of several timeouts with one flaw, the last is the closest to the answer.
       if (!page_.rejected.empty() && advice_.rows[r].candidate.strategy == focus_.candidate.strategy &&
           page_.rejected.back().price == words_.objection(r))
@@ -208,8 +208,8 @@ class PageMaker {
           {words_(role),
            is_main ? candidate.strategy +
                          (candidate.timeouts.empty() ? "" : ", " + candidate.timeouts.front().second)
-           : differs() && !candidate.is_variation && !advice_.usual ? candidate.label
-                                                                    : words_.difference(r)});
+           : differs() && !candidate.is_variation && !advice_.is_review() ? candidate.label
+                                                                          : words_.difference(r)});
     }
   }
 
@@ -310,7 +310,7 @@ class PageMaker {
       if (!field.assumption.empty()) assumptions.push_back(field.assumption);
     // Without a verdict, no rate counts.
     if (!rules_of(study_).has_resolver) page_.folds = {{words_(kFoldUntested), words_.not_tested()}};
-    if (present_ && !advice_.usual) page_.closing.push_back(words_(kNoHunt));
+    if (present_ && !advice_.is_review()) page_.closing.push_back(words_(kNoHunt));
     const std::size_t further = page_.further_risks.size();
     if (!advice_.is_searched && page_.risks.size() + further > 0)
       page_.closing.push_back(words_(kUnconfirmed));

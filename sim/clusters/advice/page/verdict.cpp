@@ -193,7 +193,7 @@ std::string first_verdict(const Advice& advice, Language language) {
       kNothingYet{
           "First result: your settings have passed the tests so far. The verdict needs more runs.",
           "Primer resultado: de momento, sus ajustes superan las pruebas. El veredicto necesita más ejecuciones."};
-  INVARIANT(advice.usual.has_value(), "only a review has a first verdict");
+  INVARIANT(advice.is_review(), "only a review has a first verdict");
   if (!rules_of(advice.study).has_resolver) return "";
   const Wording words(advice, language);
   const Assessment& own = advice.rows.front();

@@ -18,9 +18,9 @@ std::vector<std::size_t> rivals_of(RunCache& cache, std::size_t row) {
   const Candidate own = advice.rows[row].candidate;
   for (std::size_t r = 0; r < advice.rows.size(); ++r) {
     const Candidate& other = advice.rows[r].candidate;
-    const bool is_near = advice.usual ? row == 0
-                                      : !own.is_variation && (other.strategy == own.strategy ||
-                                                              other.timeouts == own.timeouts);
+    const bool is_near = advice.is_review() ? row == 0
+                                            : !own.is_variation && (other.strategy == own.strategy ||
+                                                                    other.timeouts == own.timeouts);
     if (is_near && !other.is_variation &&
         subject_of(cache.study().system)
             .key_changes(other.settings, &own.settings, cache.study())

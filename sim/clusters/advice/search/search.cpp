@@ -51,10 +51,16 @@ Search::Search(Study study, const batch::Prepared& prepared, const Registry& reg
         return (fault.kind != FaultKind::restart && !fault.is_aside) || fault.per_year > 0;
       })),
       counted_(cache_.faults_that([](const Fault& fault) { return !fault.is_aside; })) {
+  cache_.advice().purpose = options.purpose;
+  if (!cache_.advice().is_review()) {
+    INVARIANT(options.defaults.empty() && options.changes.empty(), "only a review has defaults and changes");
+    return;
+  }
+  INVARIANT(cache_.advice().rows.size() == 1, "the plan of a review has only the user's settings");
   for (const Settings& settings : options.changes)
     if (const auto row = cache_.propose(settings, 0))
       cache_.advice().rows[*row].candidate.is_variation = false;
-  if (options.defaults) cache_.advice().usual = cache_.add(*options.defaults);
+  cache_.advice().usual = cache_.add(options.defaults);
 }
 
 std::vector<RunOrder> Search::next() {
@@ -104,11 +110,11 @@ bool Search::time_full_stop() {
 
 /// A review shows a first result from these runs. The defaults can excuse a fault, so they meet it too.
 bool Search::run_own_settings() {
+  if (!cache_.advice().is_review()) return true;
   const std::optional<std::size_t> usual = cache_.advice().usual;
-  if (!usual) return true;
   const auto run_defaults = [&](std::size_t f) {
-    return !cache_.row(0).cells[f].has_split_brain() || !rules_of(cache_.study()).excuses_defaults ||
-           cache_.need(*usual, {f}, 1);
+    return !usual || !cache_.row(0).cells[f].has_split_brain() ||
+           !rules_of(cache_.study()).excuses_defaults || cache_.need(*usual, {f}, 1);
   };
   if (!cache_.need(0, counted_, 1) || !all_done(counted_, run_defaults)) return false;
   first_ = cache_.advice();
@@ -118,7 +124,7 @@ bool Search::run_own_settings() {
 /// A review takes the first change that passes, so it tests one at a time.
 std::vector<std::size_t> Search::contenders() {
   const Advice& advice = cache_.advice();
-  return advice.usual ? std::vector{advice.focus} : shortlist(advice);
+  return advice.is_review() ? std::vector{advice.focus} : shortlist(advice);
 }
 
 /// The contenders that more seeds could make the winner.
@@ -144,11 +150,11 @@ bool Search::rank() {
   std::vector<std::size_t> all, shown = contenders(), passing = contenders();
   for (std::size_t r = 0; r < advice.rows.size(); ++r)
     if (!advice.rows[r].candidate.is_variation) all.push_back(r);
-  if (!advice.usual) std::ranges::copy(matrix_columns(advice), std::back_inserter(shown));
+  if (!advice.is_review()) std::ranges::copy(matrix_columns(advice), std::back_inserter(shown));
   std::erase_if(passing, [&](std::size_t r) { return !advice.rows[r].passes(); });
   const std::tuple<std::vector<std::size_t>, FaultList, std::size_t> steps[] = {
       {all, counted_, is_exhaustive_ ? cache_.seeds() : 0},
-      {advice.usual ? contenders() : all, gate_, 1},
+      {advice.is_review() ? contenders() : all, gate_, 1},
       {shown, priced_, 1},
       {passing, counted_, 1},
       {finalists(), priced_, cache_.seeds()},
@@ -218,10 +224,10 @@ bool Search::add_remedies() {
   if (present != focus && !(find_price(cache_, present, focus) && find_price(cache_, focus, present)))
     return false;
   const bool has_focus = find_remedies(cache_, focus);
+  if (!cache_.advice().is_review()) return has_focus;
   const std::optional<std::size_t> usual = cache_.advice().usual;
-  if (!usual) return has_focus;
   const auto run_defaults = [&](std::size_t f) {
-    return cache_.row(present).cells[f].ending() < Ending::degraded ||
+    return !usual || cache_.row(present).cells[f].ending() < Ending::degraded ||
            cache_.need(*usual, {f}, cache_.runs(present, cache_.trials_of(f).front()).size());
   };
   return all_done(counted_, run_defaults) && (present == focus || find_remedies(cache_, present)) &&
@@ -235,7 +241,7 @@ bool Search::run_shown_faults() {
   const Advice& advice = cache_.advice();
   const std::vector<std::size_t> in_full = described();
   std::vector<std::size_t> rows = in_full;
-  for (std::size_t r = 0; r < advice.rows.size() && !advice.usual; ++r)
+  for (std::size_t r = 0; r < advice.rows.size() && !advice.is_review(); ++r)
     if (!advice.rows[r].candidate.is_variation) rows.push_back(r);
   return all_done(rows, [&](std::size_t row) {
     const bool has_lost =
@@ -253,7 +259,7 @@ void Search::finish() {
     INVARIANT(remedy.by != remedy.of && advice.rows[remedy.by].cells[remedy.fault].worst,
               "a remedy is another setting, and has met its fault");
   advice.finding = finding_of(advice);
-  if (advice.usual || !advice.is_recommended()) return;
+  if (advice.is_review() || !advice.is_recommended()) return;
   apply_rule(ranked_);
   advice.wins = ranked_.wins;
   advice.wins.resize(advice.rows.size());

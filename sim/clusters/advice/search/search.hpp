@@ -13,9 +13,10 @@ struct SearchOptions {
   bool keeps_rows = false;
   /// Every competing row runs all faults with all seeds of the plan.
   bool is_exhaustive = false;
-  /// These make it a review of the plan's only setting: the system's defaults, and changes with the smallest
-  /// first.
-  std::optional<Settings> defaults{};
+  /// A review judges the plan's only setting.
+  Purpose purpose = Purpose::choose;
+  /// Only for a review: the system's defaults, and the changes to try, the smallest first.
+  Settings defaults{};
   std::vector<Settings> changes{};
 };
 
