@@ -27,15 +27,15 @@ advice::Page page_so_far(const advice::Advice& advice, Language language) {
   constexpr std::size_t kMostColumns = 5;
   constexpr Text kSoFar{"The runs so far", "Las ejecuciones hechas hasta ahora"};
   const advice::Wording words(advice, language);
-  std::vector<std::size_t> rows =
-      advice.is_review() ? std::vector<std::size_t>{0} : advice::matrix_columns(advice);
+  std::vector<advice::RowIndex> rows =
+      advice.is_review() ? std::vector{advice::kOwnRow} : advice::matrix_columns(advice);
   if (rows.front() != advice.focus) rows.push_back(advice.focus);
   rows.resize(std::min(rows.size(), kMostColumns));
   advice::Page page{.language = language, .main_columns = 1, .matrix = {{words(kSoFar)}}};
-  for (const std::size_t row : rows) page.columns.push_back({advice.rows[row].candidate.label, ""});
-  for (std::size_t f = 0; f < advice.study.faults.size(); ++f) {
+  for (const advice::RowIndex row : rows) page.columns.push_back({advice.rows[row].candidate.label, ""});
+  for (const advice::FaultIndex f : advice.study.faults.ids()) {
     advice::Page::MatrixRow line{words.title(f)};
-    for (const std::size_t row : rows) {
+    for (const advice::RowIndex row : rows) {
       const advice::Cell& cell = advice.rows[row].cells[f];
       line.cells.push_back(
           {rank_of(cell.ending()), cell.worst ? words.ending(*cell.worst) : "…", words.count(cell)});

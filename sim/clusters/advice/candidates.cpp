@@ -34,7 +34,7 @@ std::vector<Candidate> candidates_of(const Study& study, const batch::Prepared& 
     for (std::size_t c = i; c < prepared.configurations.size() && known->warning.empty();
          c += labels.size()) {
       const std::vector<UserText>& warnings = prepared.configurations[c].advice;
-      const Trial& trial = study.trials[prepared.configurations[c].scenario];
+      const Trial& trial = study.trials[TrialIndex{prepared.configurations[c].scenario}];
       // The spare nodes of a restart would count as members.
       if (warnings.empty() || study.faults[trial.fault].kind == FaultKind::restart) continue;
       const bool is_passing =

@@ -39,7 +39,7 @@ constexpr Text kAlsoLoses{"{}, and {} of lost writes", "{}, y {} de escrituras p
 
 }  // namespace
 
-std::string Wording::condition(std::size_t fault) const {
+std::string Wording::condition(FaultIndex fault) const {
   const Fault& own = advice_.study.faults[fault];
   const bool assumes_pods = own.needs == Needs::kubernetes && advice_.study.restarts.is_workload_assumed;
   return format(language_,
@@ -56,7 +56,7 @@ std::string Wording::consequence(const Cell& cell) const {
   return subject_of(advice_.study.system).consequence(worst, is_certain).in(language_);
 }
 
-std::pair<std::string, std::string> Wording::risk_parts(std::size_t row, std::size_t fault) const {
+std::pair<std::string, std::string> Wording::risk_parts(RowIndex row, FaultIndex fault) const {
   const Assessment& own = advice_.rows[row];
   const Cell& cell = own.cells[fault];
   if (advice_.study.faults[fault].kind != FaultKind::pause || !cell.has_split_brain() || !own.pause_doubling)
@@ -65,7 +65,7 @@ std::pair<std::string, std::string> Wording::risk_parts(std::size_t row, std::si
           subject_of(advice_.study.system).consequence(*cell.worst, false).in(language_)};
 }
 
-std::string Wording::risk(std::size_t row, std::size_t fault) const {
+std::string Wording::risk(RowIndex row, FaultIndex fault) const {
   const auto [when, what] = risk_parts(row, fault);
   return when + ", " + what;
 }
@@ -87,14 +87,14 @@ std::string Wording::some_of(std::vector<std::string> titles) const {
   return fmt::to_string(fmt::join(titles, "; "));
 }
 
-std::string Wording::split_brains(std::size_t row, const std::vector<std::size_t>& named) const {
+std::string Wording::split_brains(RowIndex row, const std::vector<FaultIndex>& named) const {
   const Assessment& own = advice_.rows[row];
   std::array<std::vector<std::string>, 3> titles;
   const auto add = [&](SplitKind kind, const std::string& text) {
     titles[static_cast<std::size_t>(kind)].push_back(text);
   };
   for (const UserText& cuts : advice_.hunted)
-    if (row == 0) add(SplitKind::lasting, cuts.in(language_));
+    if (row == kOwnRow) add(SplitKind::lasting, cuts.in(language_));
   for (const Risk& risk : risks_of(advice_, row)) {
     if (!concerns(advice_.study.faults[risk.fault], own, advice_.study)) continue;
     const Cell& cell = own.cells[risk.fault];
@@ -104,12 +104,12 @@ std::string Wording::split_brains(std::size_t row, const std::vector<std::size_t
     if (cell.has_lesser_split && !has_limit && (!is_named || cell.ending() == Ending::unsafe_at_end))
       add(SplitKind::passing, title(risk.fault));
   }
-  std::vector<std::size_t> doubled;
-  for (std::size_t f = 0; f < own.cells.size(); ++f)
+  std::vector<FaultIndex> doubled;
+  for (const FaultIndex f : own.cells.ids())
     if (own.cells[f].has_two_writers && !own.cells[f].has_split_brain() && !advice_.study.faults[f].is_aside)
       doubled.push_back(f);
-  std::ranges::stable_sort(doubled, std::greater{}, [&](std::size_t f) { return own.cells[f].worst->lost; });
-  for (const std::size_t f : doubled) add(SplitKind::two_writers, title(f));
+  std::ranges::stable_sort(doubled, std::greater{}, [&](FaultIndex f) { return own.cells[f].worst->lost; });
+  for (const FaultIndex f : doubled) add(SplitKind::two_writers, title(f));
   std::string text;
   for (std::size_t kind = titles.size(); kind-- > 0;) {
     if (titles[kind].empty()) continue;
@@ -120,7 +120,7 @@ std::string Wording::split_brains(std::size_t row, const std::vector<std::size_t
   return text;
 }
 
-std::pair<Limit, Limit> Wording::limits(std::size_t row) const {
+std::pair<Limit, Limit> Wording::limits(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   const auto measured = [](const std::optional<Limit>& limit) {
     return limit && limit->failure ? *limit : Limit{};
@@ -131,17 +131,17 @@ std::pair<Limit, Limit> Wording::limits(std::size_t row) const {
   return {pause, measured(own.limits.cut)};
 }
 
-std::string Wording::lost_writes(std::size_t row) const {
+std::string Wording::lost_writes(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   const Terms& terms = terms_of(advice_.study);
   if (own.lost || terms.loses_none.empty()) return format(language_, terms.loses, at_most(own.lost));
-  for (std::size_t f = 0; f < own.cells.size(); ++f)
+  for (const FaultIndex f : own.cells.ids())
     if (advice_.study.faults[f].is_aside && own.cells[f].worst && own.cells[f].worst->lost)
       return format(language_, kLosesAside, condition(f));
   return format(language_, terms.loses_none);
 }
 
-std::string Wording::main_times(std::size_t row, std::optional<std::size_t> before) const {
+std::string Wording::main_times(RowIndex row, std::optional<RowIndex> before) const {
   const Assessment& own = advice_.rows[row];
   if (own.candidate.availability == Availability::needs_operator) return "";
   const Terms& terms = terms_of(advice_.study);
@@ -174,7 +174,7 @@ std::string Wording::main_times(std::size_t row, std::optional<std::size_t> befo
   return as_paragraph(sentences);
 }
 
-std::string Wording::further_times(std::size_t row) const {
+std::string Wording::further_times(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   if (own.candidate.availability == Availability::needs_operator) return "";
   std::vector<std::string> endless, sentences;
@@ -182,7 +182,7 @@ std::string Wording::further_times(std::size_t row) const {
   if (const double outage = std::max(pause.outage, cut.outage); outage > 0)
     sentences.push_back(format(language_, terms_of(advice_.study).interrupts, at_most(outage)));
   if (pause.stated > 0 || cut.stated > 0) sentences.push_back(format(language_, kHasMargin));
-  for (std::size_t f = 0; f < own.cells.size(); ++f)
+  for (const FaultIndex f : own.cells.ids())
     if (own.cells[f].awaits_repair && concerns(advice_.study.faults[f], own, advice_.study))
       endless.push_back(title(f));
   if (!endless.empty())
@@ -193,13 +193,13 @@ std::string Wording::further_times(std::size_t row) const {
   return as_paragraph(sentences);
 }
 
-std::string Wording::times(std::size_t row) const {
+std::string Wording::times(RowIndex row) const {
   return as_paragraph({lost_writes(row), main_times(row), further_times(row)});
 }
 
 std::vector<std::pair<std::string, std::vector<std::string>>> Wording::shown_faults() const {
   std::vector<std::pair<std::string, std::vector<std::string>>> all;
-  for (std::size_t f = 0; f < advice_.study.faults.size(); ++f) {
+  for (const FaultIndex f : advice_.study.faults.ids()) {
     if (const Fault& fault = advice_.study.faults[f]; !fault.is_aside || fault.kind == FaultKind::restart)
       continue;
     std::vector<std::string> endings;

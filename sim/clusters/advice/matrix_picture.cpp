@@ -62,11 +62,11 @@ class MatrixDrawing {
         columns_(matrix_columns(advice)),
         strategies_(other_strategies(advice).size() + 1) {
     std::size_t longest = 24;
-    for (std::size_t f = 0; f < advice.study.faults.size(); ++f)
+    for (const FaultIndex f : advice.study.faults.ids())
       longest = std::max(longest, display_width(words_.title(f)));
     left_ = kEdge + kKindWidth +
             static_cast<double>(std::min(longest, kLongestTitle)) * kPlainPen.size * kLetter + kRateWidth;
-    for (const std::size_t row : columns_)
+    for (const RowIndex row : columns_)
       for (const Cell& cell : advice.rows[row].cells)
         cell_width_ = std::max(
             cell_width_, std::ceil(static_cast<double>(display_width(words_.cell(cell))) * kCellLetter));
@@ -147,14 +147,14 @@ class MatrixDrawing {
       else if (candidate.availability == Availability::historical)
         write(middle_of(c), y_, words_(kHistoricalTag), kFaintPen.at("middle"));
     }
-    wrapped_row([&](std::size_t row) { return words_.difference(row); }, kBoldPen);
+    wrapped_row([&](RowIndex row) { return words_.difference(row); }, kBoldPen);
   }
 
   void section(FaultKind kind) {
-    const std::vector<Fault>& faults = advice_.study.faults;
+    const IdVector<FaultIndex, Fault>& faults = advice_.study.faults;
     if (std::ranges::count(faults, kind, &Fault::kind) == 0) return;
     write(kEdge, y_ + 16, words_(kKindTitles[static_cast<std::size_t>(kind)]), {12, kFaintPen.colour, true});
-    for (std::size_t f = 0; f < faults.size(); ++f) {
+    for (const FaultIndex f : faults.ids()) {
       if (faults[f].kind != kind) continue;
       write(kEdge + kKindWidth, y_ + 16, shorten(words_.title(f), kLongestTitle), kPlainPen);
       if (faults[f].per_year > 0)
@@ -165,7 +165,7 @@ class MatrixDrawing {
     y_ += kSectionGap;
   }
 
-  void cell(std::size_t fault, std::size_t column) {
+  void cell(FaultIndex fault, std::size_t column) {
     const Assessment& row = advice_.rows[columns_[column]];
     const std::optional<Outcome>& worst = row.cells[fault].worst;
     const std::string text = words_.cell(row.cells[fault]);
@@ -184,12 +184,12 @@ class MatrixDrawing {
     body_ += svg::line({kEdge, y_ - 4}, {width_ - kEdge, y_ - 4}, {.stroke = "#c8ccd1"});
     y_ += 4;
     write(kEdge + kKindWidth, y_ + 16, words_(terms_of(advice_.study).minutes_a_year), kBoldPen);
-    wrapped_row([&](std::size_t row) { return words_.amount(advice_.rows[row].minutes_a_year); },
+    wrapped_row([&](RowIndex row) { return words_.amount(advice_.rows[row].minutes_a_year); },
                 {.size = 16, .is_bold = true});
     write(kEdge + kKindWidth, y_ + 16, words_(kStopsRow), kPlainPen);
-    wrapped_row([&](std::size_t row) { return words_.amount(advice_.rows[row].stops_a_year); }, kPlainPen);
+    wrapped_row([&](RowIndex row) { return words_.amount(advice_.rows[row].stops_a_year); }, kPlainPen);
     write(kEdge + kKindWidth, y_ + 16, words_(kWhyNotRow), kPlainPen);
-    wrapped_row([&](std::size_t row) { return words_.objection(row); }, kFaintPen);
+    wrapped_row([&](RowIndex row) { return words_.objection(row); }, kFaintPen);
   }
 
   void legend() {
@@ -214,7 +214,7 @@ class MatrixDrawing {
   const batch::Prepared& prepared_;
   Language language_;
   Wording words_;
-  std::vector<std::size_t> columns_;
+  std::vector<RowIndex> columns_;
   /// The first columns show strategies, and the others timeouts.
   std::size_t strategies_;
   double left_ = 0, width_ = 0, cell_width_ = kLeastCellWidth, y_ = 12;

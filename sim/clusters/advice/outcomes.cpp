@@ -15,8 +15,8 @@ std::vector<std::vector<Outcome>> read_outcomes(const Study& study, const batch:
     if (run.ending != batch::Row::Ending::finished) continue;
     const MeasuredRun measured{stored.ending(run.id),
                                [&](std::string_view name) { return stored.value(run.id, name); }};
-    Outcome outcome = subject_of(study.system)
-                          .outcome(measured, study.trials[prepared.configuration_of(run.id).scenario], study);
+    const TrialIndex trial{prepared.configuration_of(run.id).scenario};
+    Outcome outcome = subject_of(study.system).outcome(measured, study.trials[trial], study);
     outcome.run = run.id;
     outcomes[run.id / prepared.plan.seeds.count()].push_back(outcome);
   }

@@ -43,8 +43,8 @@ Json remedy_json(const Advice& advice, const Risk& risk, const Wording& words, L
           {"price", words.price(advice.focus, *risk.remedy, advice.study.faults.size())}};
 }
 
-Json row_json(const Advice& advice, std::size_t r, const batch::Prepared& prepared,
-              const std::string& program, const Wording& words) {
+Json row_json(const Advice& advice, RowIndex r, const batch::Prepared& prepared, const std::string& program,
+              const Wording& words) {
   const Assessment& row = advice.rows[r];
   const auto fault_of = [&](const std::optional<Evidence>& evidence) {
     return evidence ? Json(advice.study.faults[evidence->fault].name) : Json();
@@ -52,7 +52,7 @@ Json row_json(const Advice& advice, std::size_t r, const batch::Prepared& prepar
   Json settings = Json::object(), cells = Json::object();
   for (const auto& [parameter, value] : row.candidate.settings)
     if (!parameter.starts_with('/')) settings.add(parameter, value);
-  for (std::size_t f = 0; f < row.cells.size(); ++f)
+  for (const FaultIndex f : row.cells.ids())
     if (const Cell& cell = row.cells[f]; cell.worst)
       cells.add(advice.study.faults[f].name,
                 {{"worst", ending_key(cell.worst->ending, advice)},
@@ -94,11 +94,11 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
                  Language language) {
   const Wording words(advice, language);
   const Assessment& focus = advice.rows[advice.focus];
-  const auto label_of = [&](std::size_t r) {
+  const auto label_of = [&](RowIndex r) {
     return advice.rows[r].candidate.is_variation ? words.difference(r) : advice.rows[r].candidate.label;
   };
   Json rows = Json::array(), faults = Json::array(), risks = Json::array();
-  for (std::size_t r = 0; r < advice.rows.size(); ++r)
+  for (const RowIndex r : advice.rows.ids())
     if (!advice.rows[r].candidate.is_variation || r == advice.focus)
       rows.push(row_json(advice, r, prepared, program, words));
   for (const Fault& fault : advice.study.faults)

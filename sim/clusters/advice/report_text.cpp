@@ -60,11 +60,11 @@ std::string aligned(TextRows rows) {
 }
 
 std::string strategy_table(const Advice& advice, const Wording& words) {
-  std::vector<std::size_t> shown = other_strategies(advice);
+  std::vector<RowIndex> shown = other_strategies(advice);
   if (shown.empty()) return "";
   shown.insert(shown.begin(), advice.focus);
   std::vector<TextRow> rows{cells_of(words(kStrategyHeadings[0])), cells_of(words(kStrategyHeadings[1]))};
-  for (const std::size_t r : shown) {
+  for (const RowIndex r : shown) {
     const Assessment& row = advice.rows[r];
     rows.push_back({row.candidate.strategy, words.amount(row.minutes_a_year), words.amount(row.stops_a_year),
                     words.objection(r)});
@@ -85,7 +85,7 @@ std::string timeout_table(const Advice& advice, const Wording& words) {
   std::vector<TextRow> rows{
       cells_of(words(kTimeoutHeadings[0])),
       cells_of(words(kTimeoutHeadings[1], has_several ? "" : terms_of(advice.study).timeout))};
-  for (const std::size_t r : same_strategy(advice)) {
+  for (const RowIndex r : same_strategy(advice)) {
     const Assessment& row = advice.rows[r];
     const std::string survived = Wording::at_least(row.pause_survived);
     rows.push_back({joined(row.candidate, &Timeout::second), words.amount(row.minutes_a_year),
@@ -123,8 +123,8 @@ std::string transient_table(const Advice& advice, const Wording& words) {
   constexpr Text kTransientHeadings{"When the network recovers|all stay|worst run",
                                     "Cuando la red se recupera|siguen todos|peor ejecución"};
   std::vector<TextRow> rows{cells_of(words(kTransientHeadings))};
-  const std::vector<Cell>& cells = advice.rows[advice.focus].cells;
-  for (std::size_t f = 0; f < cells.size(); ++f)
+  const IdVector<FaultIndex, Cell>& cells = advice.rows[advice.focus].cells;
+  for (const FaultIndex f : cells.ids())
     if (advice.study.faults[f].is_transient && cells[f].worst)
       rows.push_back({"  " + shorten(words.title(f), 44), fmt::format("{}/{}", cells[f].whole, cells[f].runs),
                       words.ending(*cells[f].worst)});
@@ -136,9 +136,8 @@ std::optional<Evidence> run_to_watch(const Advice& advice) {
   const Assessment& focus = advice.rows[advice.focus];
   if (focus.unsafe || focus.single_point) return focus.unsafe ? focus.unsafe : focus.single_point;
   const std::vector<Risk> risks = risks_of(advice);
-  const std::size_t fault = risks.empty() ? 0 : std::ranges::max(risks, {}, [&](const Risk& r) {
-                                                  return r.per_year * focus.cells[r.fault].worst->outage;
-                                                }).fault;
+  const auto cost = [&](const Risk& risk) { return risk.per_year * focus.cells[risk.fault].worst->outage; };
+  const FaultIndex fault = risks.empty() ? FaultIndex{0} : std::ranges::max(risks, {}, cost).fault;
   if (!focus.cells[fault].worst) return {};
   return Evidence{fault, *focus.cells[fault].worst};
 }
@@ -148,8 +147,8 @@ std::string restart_table(const Advice& advice, const Wording& words) {
   constexpr Text kInPods{"On Kubernetes, with restarts", "En Kubernetes, con reinicios"},
       kAbsent{"no singleton", "sin singleton"}, kResult{"result", "resultado"};
   std::vector<TextRow> rows{{words(kInPods), words(kAbsent), words(kResult)}};
-  const std::vector<Cell>& cells = advice.rows[advice.focus].cells;
-  for (std::size_t f = 0; f < cells.size(); ++f)
+  const IdVector<FaultIndex, Cell>& cells = advice.rows[advice.focus].cells;
+  for (const FaultIndex f : cells.ids())
     if (const auto& worst = cells[f].worst; worst && worst->is_in_pods)
       rows.push_back({"  " + words.title(f), worst->has_stopped ? "-" : Wording::at_most(cells[f].outage),
                       words.cell(cells[f])});
@@ -191,7 +190,7 @@ std::string details_text(const Advice& advice, const batch::Prepared& prepared, 
                          Language language) {
   const Wording words(advice, language);
   std::string text = "\n" + rates_text(advice, prepared, program, language) + "\n";
-  for (std::size_t r = 0; r < advice.rows.size(); ++r) {
+  for (const RowIndex r : advice.rows.ids()) {
     const Assessment& row = advice.rows[r];
     if (row.candidate.is_variation && r != advice.focus) continue;
     text += paragraph(words(row.has_cost ? kRowSum : kRowInPart, row.candidate.label,
@@ -201,7 +200,7 @@ std::string details_text(const Advice& advice, const batch::Prepared& prepared, 
     if (const auto& evidence = row.unsafe ? row.unsafe : row.single_point)
       text += "  " + printable(command_for(program + " run", evidence->outcome, advice, prepared)) + "\n";
     std::vector<TextRow> rows{cells_of(words(kDetailHeadings))};
-    for (std::size_t f = 0; f < row.cells.size(); ++f)
+    for (const FaultIndex f : row.cells.ids())
       if (row.cells[f].worst)
         rows.push_back({advice.study.faults[f].name,
                         number_text(advice.study.faults[f].per_year, 3, language),
@@ -215,13 +214,13 @@ batch::Grid matrix_grid(const Advice& advice, Language language) {
   const Wording words(advice, language);
   batch::Grid grid;
   grid.headings = cells_of(words(kGridHeadings));
-  for (std::size_t f = 0; f < advice.study.faults.size(); ++f)
+  for (const FaultIndex f : advice.study.faults.ids())
     grid.cells.push_back({words.title(f), number_text(advice.study.faults[f].per_year, 3, language)});
   grid.marks.resize(grid.cells.size());
-  for (const std::size_t r : matrix_columns(advice)) {
+  for (const RowIndex r : matrix_columns(advice)) {
     grid.headings.push_back(advice.rows[r].candidate.label);
-    for (std::size_t f = 0; f < grid.cells.size(); ++f)
-      grid.cells[f].push_back(words.cell(advice.rows[r].cells[f]));
+    for (const FaultIndex f : advice.study.faults.ids())
+      grid.cells[f.index()].push_back(words.cell(advice.rows[r].cells[f]));
   }
   return grid;
 }

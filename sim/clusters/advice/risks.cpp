@@ -32,11 +32,11 @@ Rank rank_of(Ending ending) {
   return ending == Ending::recovered ? Rank::recovered : Rank::unharmed;
 }
 
-std::vector<Risk> risks_of(const Advice& advice, std::size_t row) {
-  const std::vector<Cell>& cells = advice.rows[row].cells;
-  const std::vector<Fault>& faults = advice.study.faults;
+std::vector<Risk> risks_of(const Advice& advice, RowIndex row) {
+  const IdVector<FaultIndex, Cell>& cells = advice.rows[row].cells;
+  const IdVector<FaultIndex, Fault>& faults = advice.study.faults;
   std::vector<Risk> risks;
-  for (std::size_t f = 0; f < cells.size(); ++f) {
+  for (const FaultIndex f : cells.ids()) {
     if (cells[f].ending() < Ending::degraded || faults[f].is_aside) continue;
     risks.push_back({f, faults[f].per_year * cells[f].share});
     for (const Remedy& remedy : advice.remedies)
@@ -51,12 +51,12 @@ std::vector<Risk> risks_of(const Advice& advice, std::size_t row) {
   return risks;
 }
 
-bool is_usual(const Advice& advice, std::size_t row, std::size_t fault) {
+bool is_usual(const Advice& advice, RowIndex row, FaultIndex fault) {
   return advice.usual &&
          advice.rows[*advice.usual].cells[fault].ending() == advice.rows[row].cells[fault].ending();
 }
 
-bool counts_as_unsafe(const Advice& advice, std::size_t row, std::size_t fault) {
+bool counts_as_unsafe(const Advice& advice, RowIndex row, FaultIndex fault) {
   const bool is_required =
       !rules_of(advice.study).excuses_defaults ||
       (advice.study.faults[fault].kind == FaultKind::pause && advice.study.goal.contains(Demand::pause));
@@ -69,7 +69,7 @@ bool concerns(const Fault& fault, const Assessment& row, const Study& study) {
          row.candidate.availability == Availability::needs_lease;
 }
 
-bool is_common(const Advice& advice, std::size_t fault) {
+bool is_common(const Advice& advice, FaultIndex fault) {
   const Fault& own = advice.study.faults[fault];
   const Rules& rules = rules_of(advice.study);
   const bool is_asked_for = own.must_survive || own.demand || !own.role.empty() || !own.is_clause;
@@ -78,13 +78,13 @@ bool is_common(const Advice& advice, std::size_t fault) {
          (!advice.is_review() || is_usual(advice, advice.focus, fault));
 }
 
-std::vector<std::size_t> worse_faults(const Assessment& from, const Assessment& to, const Study& study) {
-  std::vector<std::size_t> faults;
-  for (std::size_t f = 0; f < study.faults.size(); ++f)
+std::vector<FaultIndex> worse_faults(const Assessment& from, const Assessment& to, const Study& study) {
+  std::vector<FaultIndex> faults;
+  for (const FaultIndex f : study.faults.ids())
     if (!study.faults[f].is_aside && concerns(study.faults[f], to, study) &&
         ends_worse(to.cells[f], from.cells[f]))
       faults.push_back(f);
-  std::ranges::stable_sort(faults, std::greater{}, [&](std::size_t f) {
+  std::ranges::stable_sort(faults, std::greater{}, [&](FaultIndex f) {
     return std::tuple(to.cells[f].ending(), study.faults[f].must_survive,
                       to.cells[f].ending() != from.cells[f].ending());
   });
@@ -94,7 +94,7 @@ std::vector<std::size_t> worse_faults(const Assessment& from, const Assessment& 
 FurtherRun source_of(const Outcome& outcome, const Advice& advice, const batch::Prepared& prepared) {
   if (outcome.run >= prepared.rows())
     return advice.further[static_cast<std::size_t>(outcome.run - prepared.rows())];
-  return {prepared.configuration_of(outcome.run).scenario, prepared.overrides_of(outcome.run)};
+  return {TrialIndex{prepared.configuration_of(outcome.run).scenario}, prepared.overrides_of(outcome.run)};
 }
 
 std::string command_for(const std::string& command, const std::string& scenario, const Overrides& overrides) {
@@ -105,7 +105,7 @@ std::string command_for(const std::string& command, const std::string& scenario,
 std::string command_for(const std::string& command, const Outcome& outcome, const Advice& advice,
                         const batch::Prepared& prepared) {
   const FurtherRun source = source_of(outcome, advice, prepared);
-  return command_for(command, prepared.plan.scenarios[source.scenario].path, source.overrides);
+  return command_for(command, prepared.plan.scenarios[source.trial.index()].path, source.overrides);
 }
 
 }  // namespace netsplit::advice

@@ -16,32 +16,31 @@ Rank rank_of(Ending ending);
 
 /// A fault that a row does not handle well.
 struct Risk {
-  /// Position in Study::faults.
-  std::size_t fault = 0;
+  FaultIndex fault{};
   double per_year = 0;
   /// A row that handles it, as new runs have confirmed.
-  std::optional<std::size_t> remedy{};
+  std::optional<RowIndex> remedy{};
 };
 /// The worst first.
-std::vector<Risk> risks_of(const Advice& advice, std::size_t row);
+std::vector<Risk> risks_of(const Advice& advice, RowIndex row);
 inline std::vector<Risk> risks_of(const Advice& advice) { return risks_of(advice, advice.focus); }
 
 /// Whether the defaults end as badly in this fault. Always false outside of a review.
-bool is_usual(const Advice& advice, std::size_t row, std::size_t fault);
+bool is_usual(const Advice& advice, RowIndex row, FaultIndex fault);
 /// Whether the fault fails the safety step. In a review, one that the defaults fail too does not count,
 /// except for a pause that the user has named.
-bool counts_as_unsafe(const Advice& advice, std::size_t row, std::size_t fault);
+bool counts_as_unsafe(const Advice& advice, RowIndex row, FaultIndex fault);
 
 /// Whether a sentence may name the fault. One that needs a lease service is left out for a row without a
 /// lease.
 bool concerns(const Fault& fault, const Assessment& row, const Study& study);
 /// Whether nearly every cluster of the system has this risk of the focus, so that it says nothing about the
 /// settings.
-bool is_common(const Advice& advice, std::size_t fault);
+bool is_common(const Advice& advice, FaultIndex fault);
 
 /// The faults that end worse with `to` than with `from`, the worst first. Their rank is higher, or a harm is
 /// more frequent by 15 points in at least 20 runs.
-std::vector<std::size_t> worse_faults(const Assessment& from, const Assessment& to, const Study& study);
+std::vector<FaultIndex> worse_faults(const Assessment& from, const Assessment& to, const Study& study);
 
 /// The scenario and the settings of Outcome::run.
 FurtherRun source_of(const Outcome& outcome, const Advice& advice, const batch::Prepared& prepared);

@@ -21,6 +21,9 @@ constexpr double kLossStep = 30;
 /// A failover within this multiple of the fastest one counts as equally fast.
 constexpr double kNearFastest = 1.2;
 
+/// Occurrences in a year.
+using FaultRates = IdVector<FaultIndex, double>;
+
 bool is_worse(const Outcome& a, const Outcome& b) {
   return std::tuple(a.ending, a.lost, b.left, a.outage) > std::tuple(b.ending, b.lost, a.left, b.outage);
 }
@@ -45,19 +48,20 @@ void add_trial(const std::vector<Outcome>& runs, double share, Cell& cell) {
 }
 
 /// With one seed, a trial has no variance of its own. The difference from the previous draw stands in for it.
-void add_spread_of_draws(const std::vector<std::vector<Outcome>>& runs, const Study& study, Assessment& row) {
-  for (std::size_t t = 1; t < runs.size(); ++t) {
-    const Trial &trial = study.trials[t], &before = study.trials[t - 1];
-    if (runs[t].size() != 1 || runs[t - 1].empty() || trial.fault != before.fault ||
+void add_spread_of_draws(const RunsByTrial& runs, const Study& study, Assessment& row) {
+  for (std::size_t position = 1; position < runs.size(); ++position) {
+    const TrialIndex t{position}, previous{position - 1};
+    const Trial &trial = study.trials[t], &before = study.trials[previous];
+    if (runs[t].size() != 1 || runs[previous].empty() || trial.fault != before.fault ||
         trial.hits_oldest != before.hits_oldest)
       continue;
-    const double difference = trial.share * (runs[t].front().outage - runs[t - 1].front().outage);
+    const double difference = trial.share * (runs[t].front().outage - runs[previous].front().outage);
     row.cells[trial.fault].variance += difference * difference;
   }
 }
 
 void note_run(const Outcome& run, const Trial& trial, const Study& study, Assessment& row) {
-  const std::size_t f = trial.fault;
+  const FaultIndex f = trial.fault;
   const Fault& fault = study.faults[f];
   if (!row.cells[f].worst || is_worse(run, *row.cells[f].worst)) row.cells[f].worst = run;
   Cell& cell = row.cells[f];
@@ -111,16 +115,17 @@ batch::Objections objections_to(const Assessment& row) {
 }
 
 /// Returns the row that is nearest to the defaults, among those that no other row is clearly cheaper than.
-std::size_t cheapest(const std::vector<Assessment>& rows, const std::vector<std::size_t>& among,
-                     const std::vector<double>& rates) {
-  std::vector<double> cost(rows.size()), variance(rows.size());
-  for (const std::size_t r : among)
-    for (std::size_t f = 0; f < rates.size(); ++f) {
+RowIndex cheapest(const IdVector<RowIndex, Assessment>& rows, const std::vector<RowIndex>& among,
+                  const FaultRates& rates) {
+  const std::vector<FaultIndex> faults = rates.ids();
+  IdVector<RowIndex, double> cost(rows.size()), variance(rows.size());
+  for (const RowIndex r : among)
+    for (const FaultIndex f : faults) {
       cost[r] += rates[f] * rows[r].cells[f].outage;
       variance[r] += rates[f] * rates[f] * rows[r].cells[f].variance;
     }
-  return std::ranges::min(among, {}, [&](std::size_t r) {
-    const bool is_beaten = std::ranges::any_of(among, [&](std::size_t other) {
+  return std::ranges::min(among, {}, [&](RowIndex r) {
+    const bool is_beaten = std::ranges::any_of(among, [&](RowIndex other) {
       const double gain = cost[r] - cost[other];
       return gain > kLeastGain * cost[r] &&
              gain > kStandardErrors * math::sqrt(variance[r] + variance[other]);
@@ -131,13 +136,13 @@ std::size_t cheapest(const std::vector<Assessment>& rows, const std::vector<std:
 }
 
 /// Multiplies each rate by a factor from 0.1 to 10, whose logarithm is uniform, and counts the winners.
-std::vector<double> wins_under_other_rates(const std::vector<Assessment>& rows,
-                                           const std::vector<std::size_t>& among,
-                                           const std::vector<double>& rates) {
-  std::vector<double> wins(rows.size());
+IdVector<RowIndex, double> wins_under_other_rates(const IdVector<RowIndex, Assessment>& rows,
+                                                  const std::vector<RowIndex>& among,
+                                                  const FaultRates& rates) {
+  IdVector<RowIndex, double> wins(rows.size());
   Stream random(1);
   for (int draw = 0; draw < kRateDraws; ++draw) {
-    std::vector<double> varied = rates;
+    FaultRates varied = rates;
     for (double& rate : varied) rate *= math::exp((2 * random.unit() - 1) * math::log(10));
     ++wins[cheapest(rows, among, varied)];
   }
@@ -145,17 +150,17 @@ std::vector<double> wins_under_other_rates(const std::vector<Assessment>& rows,
   return wins;
 }
 
-std::vector<double> rates_of(const Study& study) {
-  std::vector<double> rates;
+FaultRates rates_of(const Study& study) {
+  FaultRates rates;
   rates.reserve(study.faults.size());
   for (const Fault& fault : study.faults) rates.push_back(fault.per_year);
   return rates;
 }
 
 template <class Is>
-std::vector<std::size_t> rows_that(const Advice& advice, Is is) {
-  std::vector<std::size_t> found;
-  for (std::size_t r = 0; r < advice.rows.size(); ++r)
+std::vector<RowIndex> rows_that(const Advice& advice, Is is) {
+  std::vector<RowIndex> found;
+  for (const RowIndex r : advice.rows.ids())
     if ((r == advice.focus || !advice.rows[r].candidate.is_variation) && is(advice.rows[r]))
       found.push_back(r);
   return found;
@@ -163,23 +168,23 @@ std::vector<std::size_t> rows_that(const Advice& advice, Is is) {
 
 }  // namespace
 
-Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& runs, const Study& study) {
-  Assessment row{std::move(candidate), std::vector<Cell>(study.faults.size())};
+Assessment assess(Candidate candidate, const RunsByTrial& runs, const Study& study) {
+  Assessment row{std::move(candidate), IdVector<FaultIndex, Cell>(study.faults.size())};
   std::vector<Outcome> pauses;
   std::vector<double> latencies;
-  for (std::size_t t = 0; t < runs.size(); ++t)
+  for (const TrialIndex t : runs.ids())
     for (const Outcome& run : runs[t]) {
       note_run(run, study.trials[t], study, row);
-      if (study.faults[study.trials[t].fault].is_aside) continue;
+      if (study.fault_of(t).is_aside) continue;
       if (run.latency) latencies.push_back(*run.latency);
-      if (study.faults[study.trials[t].fault].kind == FaultKind::pause && run.lasted) pauses.push_back(run);
+      if (study.fault_of(t).kind == FaultKind::pause && run.lasted) pauses.push_back(run);
     }
-  for (std::size_t t = 0; t < runs.size(); ++t) {
+  for (const TrialIndex t : runs.ids()) {
     if (runs[t].empty()) row.is_complete = false;
     else add_trial(runs[t], study.trials[t].share, row.cells[study.trials[t].fault]);
-    if (runs[t].empty() && study.faults[study.trials[t].fault].per_year > 0) row.has_cost = false;
+    if (runs[t].empty() && study.fault_of(t).per_year > 0) row.has_cost = false;
   }
-  for (std::size_t f = 0; f < study.faults.size(); ++f) {
+  for (const FaultIndex f : study.faults.ids()) {
     if (study.faults[f].kind == FaultKind::restart && !study.faults[f].is_aside &&
         row.cells[f].has_split_brain())
       ++row.restart_splits;
@@ -209,29 +214,31 @@ void apply_limits(const Limits& limits, const Study& study, Assessment& row) {
       row.missed.insert(demand);
 }
 
-std::vector<std::size_t> shortlist(const Advice& advice) {
-  std::vector<std::size_t> rows =
-      batch::least_by(rows_that(advice, [](const Assessment& row) { return !row.candidate.is_variation; }),
-                      [&](std::size_t r) {
-                        const Assessment& row = advice.rows[r];
-                        // A slow failover is the lesser evil, because it costs no member.
-                        const std::size_t is_slow = row.missed.count(Demand::failover);
-                        return std::tuple(objections_to(row), row.fragile_sizes.size(),
-                                          row.unsafe ? static_cast<int>(row.lost.value_or(0) / kLossStep) : 0,
-                                          row.missed.size() - is_slow, is_slow,
-                                          row.passes() && !advice.is_review() ? row.restart_splits : 0);
-                      });
+std::vector<RowIndex> shortlist(const Advice& advice) {
+  const auto flaws_of = [&](RowIndex r) {
+    const Assessment& row = advice.rows[r];
+    // A slow failover is the lesser evil, because it costs no member.
+    const std::size_t is_slow = row.missed.count(Demand::failover);
+    return std::tuple(objections_to(row), row.fragile_sizes.size(),
+                      row.unsafe ? static_cast<int>(row.lost.value_or(0) / kLossStep) : 0,
+                      row.missed.size() - is_slow, is_slow,
+                      row.passes() && !advice.is_review() ? row.restart_splits : 0);
+  };
+  std::vector<RowIndex> rows =
+      rows_that(advice, [](const Assessment& row) { return !row.candidate.is_variation; });
+  const auto fewest = flaws_of(std::ranges::min(rows, {}, flaws_of));
+  std::erase_if(rows, [&](RowIndex r) { return fewest < flaws_of(r); });
   // If all are too slow, only the fastest come close to the goal.
-  const auto failover_of = [&](std::size_t r) { return advice.rows[r].failover.value_or(0); };
+  const auto failover_of = [&](RowIndex r) { return advice.rows[r].failover.value_or(0); };
   if (const Assessment& first = advice.rows[rows.front()];
       first.passes() && first.missed.contains(Demand::failover)) {
     const double fastest = failover_of(std::ranges::min(rows, {}, failover_of));
-    std::erase_if(rows, [&](std::size_t r) { return failover_of(r) > kNearFastest * fastest; });
+    std::erase_if(rows, [&](RowIndex r) { return failover_of(r) > kNearFastest * fastest; });
   }
   return rows;
 }
 
-std::size_t leading_row(const Advice& advice) {
+RowIndex leading_row(const Advice& advice) {
   return advice.is_review() ? shortlist(advice).front()
                             : cheapest(advice.rows, shortlist(advice), rates_of(advice.study));
 }
@@ -268,31 +275,32 @@ GridRuns stored_grid(Study& study, const batch::Prepared& prepared, const batch:
   auto outcomes = read_outcomes(study, prepared, store);
   std::vector<Outcome> stops;
   for (std::size_t c = 0; c < outcomes.size(); ++c)
-    if (study.faults[study.trials[prepared.configurations[c].scenario].fault].name == kFullStop)
+    if (study.fault_of(TrialIndex{prepared.configurations[c].scenario}).name == kFullStop)
       std::ranges::copy(outcomes[c], std::back_inserter(stops));
   measure_full_stop(stops, study);
   if (study.times.is_restart_measured) outcomes = read_outcomes(study, prepared, store);
   GridRuns grid;
   for (const Candidate& candidate : candidates_of(study, prepared)) {
     auto& runs = grid.emplace_back(study.trials.size());
-    for (std::size_t t = 0; t < runs.size(); ++t)
+    for (const TrialIndex t : runs.ids())
       for (const std::size_t c : candidate.configurations)
-        std::ranges::copy(outcomes[t * prepared.configurations_each() + c], std::back_inserter(runs[t]));
+        std::ranges::copy(outcomes[t.index() * prepared.configurations_each() + c],
+                          std::back_inserter(runs[t]));
   }
   return grid;
 }
 
 Advice assess_all(Study study, const batch::Prepared& prepared, const GridRuns& grid) {
   Advice advice{std::move(study)};
-  const std::vector<std::vector<Outcome>> none(advice.study.trials.size());
+  const RunsByTrial none(advice.study.trials.size());
   for (Candidate& candidate : candidates_of(advice.study, prepared)) {
-    const auto& runs = grid.empty() ? none : grid[advice.rows.size()];
+    const auto& runs = grid.empty() ? none : grid[advice.rows.next_id()];
     for (const std::vector<Outcome>& of_trial : runs) advice.runs += of_trial.size();
     advice.rows.push_back(assess(std::move(candidate), runs, advice.study));
   }
   for (const batch::Configuration& c : prepared.configurations) {
-    if (advice.study.faults[advice.study.trials[c.scenario].fault].kind == FaultKind::restart) continue;
-    const Fault& fault = advice.study.faults[advice.study.trials[c.scenario].fault];
+    const Fault& fault = advice.study.fault_of(TrialIndex{c.scenario});
+    if (fault.kind == FaultKind::restart) continue;
     const auto is_long = [&](FaultKind kind) {
       return !rules_of(advice.study).has_endless_faults && fault.must_survive && fault.kind == kind;
     };
@@ -310,12 +318,12 @@ Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Sto
   return advice;
 }
 
-std::vector<std::size_t> other_strategies(const Advice& advice) {
+std::vector<RowIndex> other_strategies(const Advice& advice) {
   const Candidate& focus = advice.rows[advice.focus].candidate;
   auto rows = rows_that(advice, [&](const Assessment& row) {
     return row.candidate.timeouts == focus.timeouts && row.candidate.strategy != focus.strategy;
   });
-  std::ranges::sort(rows, {}, [&](std::size_t r) {
+  std::ranges::sort(rows, {}, [&](RowIndex r) {
     const Assessment& row = advice.rows[r];
     return std::tuple(row.candidate.availability > Availability::needs_lease, !row.passes(),
                       row.minutes_a_year, row.candidate.label);
@@ -323,7 +331,7 @@ std::vector<std::size_t> other_strategies(const Advice& advice) {
   return rows;
 }
 
-std::vector<std::size_t> same_strategy(const Advice& advice) {
+std::vector<RowIndex> same_strategy(const Advice& advice) {
   return rows_that(advice, [&](const Assessment& row) {
     const Assessment& focus = advice.rows[advice.focus];
     return &row == &focus || (row.candidate.strategy == focus.candidate.strategy &&
@@ -331,8 +339,8 @@ std::vector<std::size_t> same_strategy(const Advice& advice) {
   });
 }
 
-std::optional<std::size_t> present_row(const Advice& advice) {
-  if (advice.is_review()) return 0;
+std::optional<RowIndex> present_row(const Advice& advice) {
+  if (advice.is_review()) return kOwnRow;
   const auto rows = rows_that(advice, [&](const Assessment& row) {
     return std::ranges::all_of(advice.study.present, [&](const std::string& set) {
       const auto own = row.candidate.settings.find(parameter_of(set));
@@ -343,18 +351,18 @@ std::optional<std::size_t> present_row(const Advice& advice) {
   return rows.front();
 }
 
-std::optional<std::size_t> fast_row(const Advice& advice) {
+std::optional<RowIndex> fast_row(const Advice& advice) {
   if (!advice.rows[advice.focus].missed.contains(Demand::failover)) return {};
-  return std::ranges::min(same_strategy(advice), {}, [&](std::size_t r) {
+  return std::ranges::min(same_strategy(advice), {}, [&](RowIndex r) {
     const Assessment& row = advice.rows[r];
     const bool is_slow = row.missed.contains(Demand::failover);
     return std::tuple(!row.failover, is_slow, row.failover.value_or(0) * (is_slow ? 1 : -1));
   });
 }
 
-std::vector<std::size_t> matrix_columns(const Advice& advice) {
+std::vector<RowIndex> matrix_columns(const Advice& advice) {
   constexpr std::size_t kMostTimeouts = 8;
-  std::vector<std::size_t> columns = other_strategies(advice), timeouts = same_strategy(advice);
+  std::vector<RowIndex> columns = other_strategies(advice), timeouts = same_strategy(advice);
   std::erase(timeouts, advice.focus);
   timeouts.resize(std::min(timeouts.size(), kMostTimeouts));
   columns.insert(columns.begin(), advice.focus);

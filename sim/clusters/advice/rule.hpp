@@ -41,8 +41,7 @@ struct Cell {
 
 /// A run that speaks against a candidate.
 struct Evidence {
-  /// Position in Study::faults.
-  std::size_t fault = 0;
+  FaultIndex fault{};
   Outcome outcome;
 };
 
@@ -70,8 +69,7 @@ struct Limits {
 /// Times are in seconds.
 struct Assessment {
   Candidate candidate;
-  /// By fault.
-  std::vector<Cell> cells{};
+  IdVector<FaultIndex, Cell> cells{};
   bool is_complete = true;
   double minutes_a_year = 0, stops_a_year = 0;
   /// The longest failover after a fault that the cluster must survive.
@@ -113,12 +111,14 @@ enum class Finding : std::uint8_t {
 
 /// Row `by` has none of the harm that row `of` has in a fault, also with new seeds.
 struct Remedy {
-  std::size_t of = 0, fault = 0, by = 0;
+  RowIndex of{};
+  FaultIndex fault{};
+  RowIndex by{};
 };
 
 /// A run that is no row of the plan.
 struct FurtherRun {
-  std::size_t scenario = 0;
+  TrialIndex trial{};
   Overrides overrides;
 };
 
@@ -130,12 +130,12 @@ enum class Purpose : std::uint8_t {
 struct Advice {
   Study study;
   Purpose purpose = Purpose::choose;
-  std::vector<Assessment> rows{};
+  IdVector<RowIndex, Assessment> rows{};
   Finding finding = Finding::incomplete;
   /// The row that the answer describes: the winner, or else the one that came closest.
-  std::size_t focus = 0;
-  /// By row: the share of random rates under which it wins. Empty without a winner.
-  std::vector<double> wins{};
+  RowIndex focus{};
+  /// The share of random rates under which each row wins. Empty without a winner.
+  IdVector<RowIndex, double> wins{};
   bool has_crash = false, has_partition = false;
   std::uint64_t runs = 0, planned = 0;
   /// Only a search fills the fields from here on. It leaves out runs that cannot change the answer.
@@ -145,7 +145,7 @@ struct Advice {
   /// The simulations that the search has made, and their events.
   std::uint64_t search_runs = 0, search_events = 0;
   /// The row with the system's defaults. Nothing if they cannot run, and outside of a review.
-  std::optional<std::size_t> usual{};
+  std::optional<RowIndex> usual{};
   /// In a review: the titles of cuts that are not in the catalogue, and that split the user's cluster.
   std::vector<UserText> hunted{};
 
@@ -153,23 +153,24 @@ struct Advice {
   bool is_recommended() const { return finding == Finding::recommended; }
 };
 
-/// Sums up the runs of a candidate. `runs` are by trial.
-Assessment assess(Candidate candidate, const std::vector<std::vector<Outcome>>& runs, const Study& study);
+using RunsByTrial = IdVector<TrialIndex, std::vector<Outcome>>;
+
+/// Sums up the runs of a candidate.
+Assessment assess(Candidate candidate, const RunsByTrial& runs, const Study& study);
 
 /// Replaces the limits that the catalogue's runs suggest with measured ones.
 void apply_limits(const Limits& limits, const Study& study, Assessment& row);
 
 /// Returns the rows with the fewest objections.
-std::vector<std::size_t> shortlist(const Advice& advice);
+std::vector<RowIndex> shortlist(const Advice& advice);
 /// Returns the cheapest of them. In a review it is the first one, which needs the smallest change.
-std::size_t leading_row(const Advice& advice);
+RowIndex leading_row(const Advice& advice);
 Finding finding_of(const Advice& advice);
 
 /// Applies the rule to the rows, and sets `finding`, `focus` and `wins`. Requires at least one row.
 void apply_rule(Advice& advice);
 
-/// By candidate and trial.
-using GridRuns = std::vector<std::vector<std::vector<Outcome>>>;
+using GridRuns = IdVector<RowIndex, RunsByTrial>;
 /// Also sets the study's duration of a full stop.
 GridRuns stored_grid(Study& study, const batch::Prepared& prepared, const batch::Store& store);
 /// Sets the duration of a full stop to the mean of its runs, unless the user has set it.
@@ -181,15 +182,15 @@ Advice assess_all(Study study, const batch::Prepared& prepared, const GridRuns& 
 Advice advice_for(Study study, const batch::Prepared& prepared, const batch::Store& store);
 
 /// Returns the rows that differ from the focus only in their strategy, the best first.
-std::vector<std::size_t> other_strategies(const Advice& advice);
+std::vector<RowIndex> other_strategies(const Advice& advice);
 /// Returns the rows with the strategy of the focus, in the order of the plan. The focus is among them.
-std::vector<std::size_t> same_strategy(const Advice& advice);
+std::vector<RowIndex> same_strategy(const Advice& advice);
 /// Returns the row with the user's present settings, if there is one.
-std::optional<std::size_t> present_row(const Advice& advice);
+std::optional<RowIndex> present_row(const Advice& advice);
 /// If the focus fails over too slowly: the slowest row of its strategy that is fast enough, or else the
 /// fastest.
-std::optional<std::size_t> fast_row(const Advice& advice);
+std::optional<RowIndex> fast_row(const Advice& advice);
 /// Returns the focus, the other strategies, up to eight other timeouts, and the present settings.
-std::vector<std::size_t> matrix_columns(const Advice& advice);
+std::vector<RowIndex> matrix_columns(const Advice& advice);
 
 }  // namespace netsplit::advice

@@ -118,7 +118,7 @@ Json to_json(const Study& study) {
                  {"needs", kNeeds[static_cast<std::size_t>(f.needs)]},
                  {"clause", f.is_clause}});
   for (const Trial& t : study.trials)
-    trials.push({{"fault", t.fault},
+    trials.push({{"fault", t.fault.index()},
                  {"step", t.step},
                  {"share", t.share},
                  {"members", t.members},
@@ -189,10 +189,11 @@ std::optional<Study> study_of(const batch::Plan& plan) {
   for (const Json& item : stored.list("trials")) {
     const StoredObject t(item);
     if (t.count("fault") >= study.faults.size()) refuse_study("fault");
-    study.trials.push_back({t.count("fault"), t.word("step"), t.number("share"), t.count("members"),
-                            t.count("hit"), t.flag("oldest"), t.has("size") ? t.count("size") : 0});
+    study.trials.push_back({FaultIndex{t.count("fault")}, t.word("step"), t.number("share"),
+                            t.count("members"), t.count("hit"), t.flag("oldest"),
+                            t.has("size") ? t.count("size") : 0});
   }
-  for (std::size_t f = 0; f < study.faults.size(); ++f)
+  for (const FaultIndex f : study.faults.ids())
     if (std::ranges::count(study.trials, f, &Trial::fault) == 0) refuse_study("trials");
   return study;
 }

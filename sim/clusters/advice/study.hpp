@@ -14,6 +14,7 @@
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "sim/batch/plan.hpp"
+#include "sim/clusters/advice/ids.hpp"
 #include "sim/clusters/config/field_names.hpp"
 #include "sim/scenario/json.hpp"
 
@@ -78,8 +79,7 @@ struct Fault {
 
 /// One scenario: a fault at one place, with a part of its range of durations.
 struct Trial {
-  /// Position in Study::faults.
-  std::size_t fault = 0;
+  FaultIndex fault{};
   /// The name of the fault's first step.
   std::string step;
   /// The share of the fault's occurrences that the trial stands for.
@@ -136,9 +136,9 @@ struct Study {
   std::vector<UserText> assumed;
   /// The names of shipped faults that the plan lacks.
   std::vector<std::string> not_run;
-  std::vector<Fault> faults;
+  IdVector<FaultIndex, Fault> faults;
   /// By scenario of the plan.
-  std::vector<Trial> trials;
+  IdVector<TrialIndex, Trial> trials;
   /// The assumption about the transport. Empty if the user has set it, or if an earlier release made the
   /// runs.
   UserText transport{};
@@ -157,6 +157,8 @@ struct Study {
   /// Those of the front end that shows the advice. A plan does not store them.
   config::FieldNames names{};
 
+  /// The fault of a trial.
+  const Fault& fault_of(TrialIndex trial) const { return faults[trials[trial].fault]; }
   /// In the largest cluster, without the newcomers.
   std::size_t members() const { return std::reduce(zones.begin(), zones.end()); }
 };

@@ -62,7 +62,7 @@ Study describe_study(const Campaign& campaign) {
   Study study;
   for (const PlacedFault& placed : campaign.faults) {
     for (const TrialScenario& one : placed.trials)
-      study.trials.emplace_back(one.trial).fault = study.faults.size();
+      study.trials.emplace_back(one.trial).fault = study.faults.next_id();
     study.faults.push_back(placed.fault);
   }
   for (const CatalogueEntry& entry : read_catalogue("", cluster.system).entries) {

@@ -52,7 +52,7 @@ std::string Wording::latency(const Assessment& row) const {
   return amount(1000 * row.latency.value_or(0)) + " ms";
 }
 
-std::string Wording::failover_clause(std::size_t row, std::optional<std::size_t> before) const {
+std::string Wording::failover_clause(RowIndex row, std::optional<RowIndex> before) const {
   const std::optional<double> own = advice_.rows[row].failover,
                               former = before ? advice_.rows[*before].failover : std::nullopt;
   if (!own) return "";
@@ -67,7 +67,7 @@ std::string Wording::write_clause(const Assessment& own, const Assessment& befor
   return format(language_, kWriteTakes, latency(own), latency(before));
 }
 
-std::string Wording::missed(std::size_t row) const {
+std::string Wording::missed(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   if (own.missed.empty()) return "";
   const Demand demand = *own.missed.rbegin();
@@ -76,18 +76,18 @@ std::string Wording::missed(std::size_t row) const {
                                            : duration_text(advice_.study.goal.at(demand), language_));
 }
 
-std::string Wording::worse_clause(std::size_t from, std::size_t to, std::size_t fault) const {
+std::string Wording::worse_clause(RowIndex from, RowIndex to, FaultIndex fault) const {
   const Cell &before = advice_.rows[from].cells[fault], &after = advice_.rows[to].cells[fault];
   const std::string clause = consequence(after) + " " + condition(fault);
   return after.ending() == before.ending() && !after.worst->lost ? format(language_, kMoreOften, clause)
                                                                  : clause;
 }
 
-std::vector<std::string> Wording::price_clauses(std::size_t from, std::size_t to, std::size_t named) const {
+std::vector<std::string> Wording::price_clauses(RowIndex from, RowIndex to, std::size_t named) const {
   // In seconds. Smaller differences can come from the seeds.
   constexpr double kLeastRestartDelay = 30;
   const Assessment &before = advice_.rows[from], &after = advice_.rows[to];
-  const std::vector<Fault>& faults = advice_.study.faults;
+  const IdVector<FaultIndex, Fault>& faults = advice_.study.faults;
   std::vector<std::string> clauses;
   if (!after.is_available()) clauses.push_back(unavailable(after.candidate));
   if (before.failover && after.failover > *before.failover + kLeastDelay)
@@ -102,23 +102,24 @@ std::vector<std::string> Wording::price_clauses(std::size_t from, std::size_t to
   if (after.writes_slower_than(before)) clauses.push_back(write_clause(after, before));
   if (after.pause_doubling && before.pause_doubling > *after.pause_doubling + kLeastDelay)
     clauses.push_back(format(language_, kShorterLimit, safe_limit(after)));
-  const std::vector<std::size_t> worse = worse_faults(before, after, advice_.study);
+  const std::vector<FaultIndex> worse = worse_faults(before, after, advice_.study);
   for (std::size_t w = 0; w < std::min(named, worse.size()); ++w)
     clauses.push_back(worse_clause(from, to, worse[w]));
   if (worse.size() > named) clauses.push_back(format(language_, kWorseInMore, worse.size() - named));
-  for (std::size_t f = 0; f < after.cells.size() && clauses.empty(); ++f)
+  if (!clauses.empty()) return clauses;
+  for (const FaultIndex f : faults.ids())
     if (const double more = after.cells[f].outage - before.cells[f].outage;
         faults[f].kind == FaultKind::restart && before.cells[f].worst && more > kLeastRestartDelay)
-      clauses.push_back(format(language_, kLongerRestart, static_cast<int>(more), condition(f)));
+      return {format(language_, kLongerRestart, static_cast<int>(more), condition(f))};
   // A setting that stops the service in place of a split brain ends no fault worse.
-  for (std::size_t f = 0; f < after.cells.size() && clauses.empty(); ++f)
+  for (const FaultIndex f : faults.ids())
     if (faults[f].must_survive && after.cells[f].awaits_repair && before.cells[f].worst &&
         !before.cells[f].awaits_repair)
-      clauses.push_back(consequence(after.cells[f]) + " " + condition(f));
-  return clauses;
+      return {consequence(after.cells[f]) + " " + condition(f)};
+  return {};
 }
 
-std::string Wording::price(std::size_t from, std::size_t to, std::size_t named) const {
+std::string Wording::price(RowIndex from, RowIndex to, std::size_t named) const {
   const std::vector<std::string> clauses = price_clauses(from, to, named);
   return as_sentences(clauses.empty() ? std::vector{format(language_, kNoPrice)} : clauses);
 }
@@ -136,7 +137,7 @@ std::string Wording::conflict() const {
     return as_paragraph(
         {format(language_, kConflicts, demanded(*focus_.missed.rbegin()), tested_or(kTheGivenSettings)),
          best});
-  const std::size_t row = *fast_row(advice_);
+  const RowIndex row = *fast_row(advice_);
   const Assessment& fast = advice_.rows[row];
   const bool fails_by_pause = fast.unsafe ? study.faults[fast.unsafe->fault].kind == FaultKind::pause
                                           : fast.missed.contains(Demand::pause);

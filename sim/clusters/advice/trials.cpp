@@ -68,8 +68,8 @@ class TrialWriter {
                   {"timeline", parts.timeline},
                   {"expect", parts.expectations}};
     return {name,
-            {0, std::string(kFirstStep), placement_.share / static_cast<double>(entry_.draws), members(),
-             set_difference(hit, placement_.sets.back()).size(), contains(hit, placement_.oldest)},
+            {FaultIndex{}, std::string(kFirstStep), placement_.share / static_cast<double>(entry_.draws),
+             members(), set_difference(hit, placement_.sets.back()).size(), contains(hit, placement_.oldest)},
             std::move(scenario)};
   }
 
@@ -216,7 +216,8 @@ PlacedFault place_fault(const clusters::UsualSplit& split, const Cluster& cluste
   if (hits_oldest || split.name == "lowest-alone") fault.per_year /= static_cast<double>(cluster.size());
   // These partitions have clients on each side.
   if (!hits_oldest) fault.cuts_off = CutOff::nobody;
-  return {fault, {{split.name, {0, split.name, 1, cluster.size(), 1, hits_oldest}, split.scenario}}};
+  return {fault,
+          {{split.name, {FaultIndex{}, split.name, 1, cluster.size(), 1, hits_oldest}, split.scenario}}};
 }
 
 std::string longer_by(const Json& scenario, Duration more) {

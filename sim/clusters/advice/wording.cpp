@@ -195,7 +195,7 @@ std::string Wording::explanation() const {
 
 std::string Wording::closest() const {
   // The verdict of a review has already said what is wrong with these settings.
-  if (advice_.is_review() && advice_.focus == 0) return format(language_, kNoChangeHelps);
+  if (advice_.is_review() && advice_.focus == kOwnRow) return format(language_, kNoChangeHelps);
   const UserText& warning = focus_.candidate.warning;
   const auto& evidence = focus_.unsafe ? focus_.unsafe : focus_.single_point;
   const std::string best = setting(focus_.candidate);
@@ -216,7 +216,7 @@ std::string Wording::unavailable(const Candidate& candidate) const {
       .in(language_);
 }
 
-std::vector<std::string> Wording::objections(std::size_t row) const {
+std::vector<std::string> Wording::objections(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   const auto& evidence = own.unsafe ? own.unsafe : own.single_point;
   std::string flaw = evidence ? shown_by(*evidence) : "";
@@ -226,8 +226,8 @@ std::vector<std::string> Wording::objections(std::size_t row) const {
   if (!own.is_available()) return {unavailable(own.candidate), flaw};
   if (!flaw.empty() || row == advice_.focus || advice_.finding == Finding::incomplete) return {flaw};
   if (!own.missed.empty()) return {missed(row)};
-  const std::vector<std::size_t> worse = worse_faults(focus_, own, advice_.study);
-  for (const std::size_t f : worse)
+  const std::vector<FaultIndex> worse = worse_faults(focus_, own, advice_.study);
+  for (const FaultIndex f : worse)
     if (own.restart_splits > focus_.restart_splits && own.cells[f].worst->is_in_pods) return {risk(row, f)};
   if (rules_of(advice_.study).has_one_timeout && own.failover && focus_.failover > 1.2 * *own.failover)
     return {format(language_, kWhyNotFaster, at_most(own.failover))};
@@ -235,9 +235,9 @@ std::vector<std::string> Wording::objections(std::size_t row) const {
   return worse.empty() ? std::vector{format(language_, kWhyCost)} : price_clauses(advice_.focus, row);
 }
 
-std::string Wording::objection(std::size_t row) const { return as_sentences(objections(row)); }
+std::string Wording::objection(RowIndex row) const { return as_sentences(objections(row)); }
 
-std::string Wording::difference(std::size_t row) const {
+std::string Wording::difference(RowIndex row) const {
   const Candidate& own = advice_.rows[row].candidate;
   // A database lists only the settings that differ from their defaults.
   const bool has_more_defaults =
@@ -267,15 +267,15 @@ std::string Wording::cell(const Cell& cell) const {
 std::string Wording::firmness() const {
   if (advice_.wins.size() < 2) return "";
   std::string others;
-  for (std::size_t r = 0; r < advice_.wins.size(); ++r)
+  for (const RowIndex r : advice_.wins.ids())
     if (r != advice_.focus && advice_.wins[r] >= 0.01)
       others += format(language_, kAlsoWins, difference(r), percent_text(advice_.wins[r], language_));
   return format(language_, kFirmness, percent_text(advice_.wins[advice_.focus], language_), others);
 }
 
 std::vector<std::string> Wording::discovery_advice() const {
-  const std::vector<Fault>& faults = advice_.study.faults;
-  const std::size_t row = advice_.is_review() ? 0 : advice_.focus;
+  const IdVector<FaultIndex, Fault>& faults = advice_.study.faults;
+  const RowIndex row = advice_.is_review() ? kOwnRow : advice_.focus;
   std::vector<std::string> lines;
   for (const Risk& risk : risks_of(advice_, row)) {
     if (faults[risk.fault].kind != FaultKind::restart) continue;
@@ -287,7 +287,7 @@ std::vector<std::string> Wording::discovery_advice() const {
               .change(advice_.rows[*risk.remedy].candidate, advice_.rows[row].candidate, advice_.study),
           price(row, *risk.remedy));
   }
-  for (std::size_t f = 0; f < faults.size(); ++f)
+  for (const FaultIndex f : faults.ids())
     if (faults[f].is_aside && faults[f].kind == FaultKind::restart &&
         focus_.cells[f].ending() >= Ending::stopped)
       lines.push_back(as_sentences({risk(advice_.focus, f)}));

@@ -27,9 +27,9 @@ class Wording {
   /// The faults that the winner survives, and the writes that it loses. May be empty.
   std::string promise() const;
   /// Says why the row was not chosen. Empty for the winner.
-  std::string objection(std::size_t row) const;
+  std::string objection(RowIndex row) const;
   /// Names the settings in which a row differs from the focus.
-  std::string difference(std::size_t row) const;
+  std::string difference(RowIndex row) const;
   /// "keep-majority with stable-after = 20s"
   std::string setting(const Candidate& candidate) const;
 
@@ -47,34 +47,34 @@ class Wording {
   // Clauses, in lower case and without a full stop.
 
   /// "if a zone dies"
-  std::string condition(std::size_t fault) const;
+  std::string condition(FaultIndex fault) const;
   /// "the whole cluster can stop". Requires a cell with a run.
   std::string consequence(const Cell& cell) const;
   /// The condition and the consequence of a row's fault. One limit stands for all pauses with a split brain.
-  std::pair<std::string, std::string> risk_parts(std::size_t row, std::size_t fault) const;
+  std::pair<std::string, std::string> risk_parts(RowIndex row, FaultIndex fault) const;
   /// "if a zone dies, the whole cluster can stop"
-  std::string risk(std::size_t row, std::size_t fault) const;
+  std::string risk(RowIndex row, FaultIndex fault) const;
   /// Names the first demand that the row misses. May be empty.
-  std::string missed(std::size_t row) const;
+  std::string missed(RowIndex row) const;
   /// The consequence of a fault that ends worse with the second row.
-  std::string worse_clause(std::size_t from, std::size_t to, std::size_t fault) const;
+  std::string worse_clause(RowIndex from, RowIndex to, FaultIndex fault) const;
   /// What gets worse on the way from one row to another. It names so many faults, and counts the others.
-  std::vector<std::string> price_clauses(std::size_t from, std::size_t to, std::size_t named = 1) const;
+  std::vector<std::string> price_clauses(RowIndex from, RowIndex to, std::size_t named = 1) const;
 
   // Sentences.
 
-  std::string price(std::size_t from, std::size_t to, std::size_t named = 1) const;
+  std::string price(RowIndex from, RowIndex to, std::size_t named = 1) const;
   /// Empty for a system without writes.
-  std::string lost_writes(std::size_t row) const;
+  std::string lost_writes(RowIndex row) const;
   /// The failover of a row, and the pause and the cut that its members survive. It compares with `before`.
-  std::string main_times(std::size_t row, std::optional<std::size_t> before = {}) const;
+  std::string main_times(RowIndex row, std::optional<RowIndex> before = {}) const;
   /// The outages that main_times() leaves out. May be empty.
-  std::string further_times(std::size_t row) const;
+  std::string further_times(RowIndex row) const;
   /// The writes that a row loses, and both of those.
-  std::string times(std::size_t row) const;
+  std::string times(RowIndex row) const;
   /// Lists each kind of split brain with its faults: "two clusters (a zone dies; a cut)". It leaves out the
   /// faults of `named`, and the pauses that a limit stands for. May be empty.
-  std::string split_brains(std::size_t row, const std::vector<std::size_t>& named = {}) const;
+  std::string split_brains(RowIndex row, const std::vector<FaultIndex>& named = {}) const;
   /// For each fault that is only shown: its title, and how each setting that met it has ended.
   std::vector<std::pair<std::string, std::vector<std::string>>> shown_faults() const;
   /// Says how often each row wins under other rates. Empty without a winner.
@@ -86,7 +86,7 @@ class Wording {
   /// "27 faults, 3465 runs."
   std::string effort() const;
 
-  std::string title(std::size_t fault) const {
+  std::string title(FaultIndex fault) const {
     return printable(advice_.study.faults[fault].title.in(language_));
   }
   /// "4.2 ms"
@@ -111,12 +111,12 @@ class Wording {
   std::string conflict() const;
   std::string closest() const;
   /// Empty for a row without a failover.
-  std::string failover_clause(std::size_t row, std::optional<std::size_t> before) const;
+  std::string failover_clause(RowIndex row, std::optional<RowIndex> before) const;
   std::string write_clause(const Assessment& own, const Assessment& before) const;
   /// The pause and the cut that a row's members survive. Their `stated` is 0 if it is not known.
-  std::pair<Limit, Limit> limits(std::size_t row) const;
+  std::pair<Limit, Limit> limits(RowIndex row) const;
   std::string unavailable(const Candidate& candidate) const;
-  std::vector<std::string> objections(std::size_t row) const;
+  std::vector<std::string> objections(RowIndex row) const;
   /// A clause like risk(), for one run.
   std::string shown_by(const Evidence& evidence) const;
   /// Names a few titles, and counts the others.

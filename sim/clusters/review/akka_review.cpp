@@ -145,28 +145,29 @@ class AkkaReviewer {
   }
 
   void conclude(const advice::Advice& advice) {
-    const advice::Assessment& own = advice.rows.front();
+    const advice::Assessment& own = advice.rows[advice::kOwnRow];
     const auto note = [&](Finding finding) { review_.finding = std::min(review_.finding, finding); };
-    for (std::size_t f = 0; f < own.cells.size(); ++f)
-      if (advice::counts_as_unsafe(advice, 0, f))
+    for (const advice::FaultIndex f : own.cells.ids())
+      if (advice::counts_as_unsafe(advice, advice::kOwnRow, f))
         note(own.cells[f].ending() == Ending::unsafe_at_end ? Finding::two_clusters
                                                             : Finding::two_singletons);
     if (!own.candidate.warning.empty()) note(Finding::warned);
     if (review_.settings.parameters.strategy == "none") note(Finding::no_resolver);
     if (own.single_point) note(Finding::single_point);
-    review_.fails_strictly =
-        review_.finding == Finding::no_resolver || advice::has_restart_risk(advice, 0) || !own.missed.empty();
+    review_.fails_strictly = review_.finding == Finding::no_resolver ||
+                             advice::has_restart_risk(advice, advice::kOwnRow) || !own.missed.empty();
     review_.fix.reset();
-    if (advice.focus != 0) review_.fix = advice::parameters_of(advice.rows[advice.focus].candidate.settings);
+    if (advice.focus != advice::kOwnRow)
+      review_.fix = advice::parameters_of(advice.rows[advice.focus].candidate.settings);
   }
 
   /// A change that withstands the hunt becomes the fix, unless the catalogue rejects it.
   void hunt(advice::Search& search, Review& hunted) {
     std::vector<Parameters> remedies;
-    std::vector<std::size_t> rows;
-    for (std::size_t r = 1; r < search.advice().rows.size(); ++r) {
+    std::vector<advice::RowIndex> rows;
+    for (const advice::RowIndex r : search.advice().rows.ids()) {
       const advice::Assessment& row = search.advice().rows[r];
-      if (row.candidate.is_variation || !row.is_available() || !row.passes() ||
+      if (r == advice::kOwnRow || row.candidate.is_variation || !row.is_available() || !row.passes() ||
           row.missed.size() > search.advice().rows[search.advice().focus].missed.size())
         continue;
       remedies.push_back(advice::parameters_of(row.candidate.settings));
@@ -178,13 +179,13 @@ class AkkaReviewer {
     if (!hunted.risks.empty()) hunted.risks.front().remedy.reset();
     if (hunted.finding == Finding::two_clusters) {
       const auto fix = std::ranges::find(remedies, hunted.fix.value_or(Parameters{}));
-      const std::size_t row =
-          fix == remedies.end() ? 0 : rows[static_cast<std::size_t>(fix - remedies.begin())];
+      const advice::RowIndex row =
+          fix == remedies.end() ? advice::kOwnRow : rows[static_cast<std::size_t>(fix - remedies.begin())];
       search.choose(row);
       finish(search);
-      if (row != 0 && search.advice().rows[row].passes())
+      if (row != advice::kOwnRow && search.advice().rows[row].passes())
         set_remedy(search.advice(), search.advice().focus, hunted.risks.front());
-      else search.choose(0);
+      else search.choose(advice::kOwnRow);
       finish(search);
     }
     conclude(search.advice());
@@ -206,7 +207,7 @@ class AkkaReviewer {
 
   void describe(const Examination& examination) {
     const advice::Advice& advice = examination.advice;
-    const advice::Assessment& row = advice.rows.front();
+    const advice::Assessment& row = advice.rows[advice::kOwnRow];
     const advice::Study& study = advice.study;
     describe_runs(examination, review_);
     if (row.pause_doubling)

@@ -32,9 +32,10 @@ Review concluded(Review review, const std::shared_ptr<Examination>& examination,
   const advice::Advice& advice = examination->advice = search.advice();
   review.examination = examination;
   review.runs = advice.search_runs;
-  review.finding = database_finding(advice.rows.front());
-  review.fails_strictly = advice.rows.front().single_point || !advice.rows.front().missed.empty();
-  if (advice.focus != 0)
+  review.finding = database_finding(advice.rows[advice::kOwnRow]);
+  review.fails_strictly =
+      advice.rows[advice::kOwnRow].single_point || !advice.rows[advice::kOwnRow].missed.empty();
+  if (advice.focus != advice::kOwnRow)
     review.fix = config::Parameters{.values = advice.rows[advice.focus].candidate.settings};
   describe_runs(*examination, review);
   review.assumed = review.settings.assumed;

@@ -21,7 +21,7 @@ UserText in_both(const advice::Advice& advice, Say say_with) {
 
 Risk risk_of(const Examination& examination, const advice::Risk& found) {
   const advice::Advice& advice = examination.advice;
-  const advice::Cell& cell = advice.rows.front().cells[found.fault];
+  const advice::Cell& cell = advice.rows[advice::kOwnRow].cells[found.fault];
   const advice::Fault& about = advice.study.faults[found.fault];
   Risk risk{about.name, about.title,
             in_both(advice, [&](const advice::Wording& words) { return words.ending(*cell.worst); }),
@@ -29,8 +29,8 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
   risk.says = in_both(advice, [&](const advice::Wording& words) {
     return advice::as_sentences({words.condition(found.fault) + ", " + words.consequence(cell)});
   });
-  risk.is_unsafe = advice::counts_as_unsafe(advice, 0, found.fault);
-  risk.is_usual = advice::is_usual(advice, 0, found.fault) && !risk.is_unsafe;
+  risk.is_unsafe = advice::counts_as_unsafe(advice, advice::kOwnRow, found.fault);
+  risk.is_usual = advice::is_usual(advice, advice::kOwnRow, found.fault) && !risk.is_unsafe;
   risk.runs = cell.runs;
   risk.harmed = cell.like_worst;
   const advice::Cell& fixed = advice.rows[advice.focus].cells[found.fault];
@@ -40,7 +40,7 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
            !fixed.is_unsafe)
     set_remedy(advice, advice.focus, risk);
   const advice::FurtherRun source = advice::source_of(*cell.worst, advice, examination.prepared);
-  risk.scenario = examination.prepared.plan.scenarios[source.scenario].path;
+  risk.scenario = examination.prepared.plan.scenarios[source.trial.index()].path;
   risk.overrides = source.overrides;
   if (const std::string_view set = advice::rules_of(advice.study).expects_no_stop;
       cell.ending() == advice::Ending::stopped && !set.empty())
@@ -103,17 +103,18 @@ void finish_search(advice::Search& search, const ReviewOptions& options, std::ui
     throw BadInput("", say(advice::kUnfinishedRuns));
 }
 
-void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk) {
+void set_remedy(const advice::Advice& advice, advice::RowIndex row, Risk& risk) {
   risk.remedy = advice::subject_of(advice.study.system).parameters(advice.rows[row].candidate.settings);
-  risk.price = in_both(
-      advice, [&](const advice::Wording& words) { return words.price(0, row, advice.study.faults.size()); });
+  risk.price = in_both(advice, [&](const advice::Wording& words) {
+    return words.price(advice::kOwnRow, row, advice.study.faults.size());
+  });
 }
 
 void describe_runs(const Examination& examination, Review& review) {
   const advice::Advice& advice = examination.advice;
-  const advice::Assessment& row = advice.rows.front();
+  const advice::Assessment& row = advice.rows[advice::kOwnRow];
   const advice::Study& study = advice.study;
-  for (const advice::Risk& risk : advice::risks_of(advice, 0))
+  for (const advice::Risk& risk : advice::risks_of(advice, advice::kOwnRow))
     review.risks.push_back(risk_of(examination, risk));
   std::ranges::stable_sort(review.risks, {},
                            [](const Risk& risk) { return std::pair(!risk.is_unsafe, risk.is_usual); });
@@ -123,7 +124,8 @@ void describe_runs(const Examination& examination, Review& review) {
   review.cluster = study.title;
   review.is_partial = study.is_partial;
   if (!row.candidate.warning.empty()) review.facts.push_back(say(kWarnedOf, row.candidate.warning));
-  if (UserText times = in_both(advice, [](const advice::Wording& words) { return words.times(0); });
+  if (UserText times =
+          in_both(advice, [](const advice::Wording& words) { return words.times(advice::kOwnRow); });
       !times.empty())
     review.facts.push_back(std::move(times));
 }

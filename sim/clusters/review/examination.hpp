@@ -41,6 +41,6 @@ advice::Study study_in(const batch::Prepared& prepared, const config::FieldNames
 void finish_search(advice::Search& search, const ReviewOptions& options, std::uint64_t earlier = 0);
 /// Adds the risks and the times of the user's settings. Requires Review::finding.
 void describe_runs(const Examination& examination, Review& review);
-void set_remedy(const advice::Advice& advice, std::size_t row, Risk& risk);
+void set_remedy(const advice::Advice& advice, advice::RowIndex row, Risk& risk);
 
 }  // namespace netsplit::review

@@ -375,7 +375,8 @@ Json review_json(const Review& review, const std::string& program, Language lang
   const advice::Page page = page_of(review, program, language);
   std::vector<std::string> answer = page.leads;
   answer.insert(answer.begin(), page.verdict_text());
-  if (const std::string splits = advice::Wording(examined.advice, language).split_brains(0); !splits.empty())
+  if (const std::string splits = advice::Wording(examined.advice, language).split_brains(advice::kOwnRow);
+      !splits.empty())
     answer.push_back(format(language, kAllSplits, splits));
   return {{"format", 1},
           {"safe", review.finding > Finding::safe ? Json() : Json(review.is_safe())},

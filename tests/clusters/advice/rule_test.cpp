@@ -14,7 +14,9 @@ Study small_study() {
   Study study;
   study.longest_pause = std::chrono::seconds{20};
   study.faults = {{"crash", {}, FaultKind::crash, 12, true}, {"pause", {}, FaultKind::pause, 2}};
-  study.trials = {{0, "", 0.25, 4, 1, true}, {0, "", 0.75, 4, 1, false}, {1, "", 1, 4, 1, true}};
+  constexpr FaultIndex kCrash{0}, kPause{1};
+  study.trials = {
+      {kCrash, "", 0.25, 4, 1, true}, {kCrash, "", 0.75, 4, 1, false}, {kPause, "", 1, 4, 1, true}};
   return study;
 }
 
@@ -29,13 +31,13 @@ Assessment row(const char* name, std::size_t changes, const std::vector<Outcome>
   return assess(candidate, {crashes, {crash(0)}, pauses}, small_study());
 }
 
-Advice judged(const std::vector<Assessment>& rows, bool has_partition = true) {
+Advice judged(const IdVector<RowIndex, Assessment>& rows, bool has_partition = true) {
   Advice advice{.study = small_study(), .rows = rows, .has_crash = true, .has_partition = has_partition};
   apply_rule(advice);
   return advice;
 }
 
-std::string winner(const std::vector<Assessment>& rows) {
+std::string winner(const IdVector<RowIndex, Assessment>& rows) {
   const Advice advice = judged(rows);
   return advice.is_recommended() ? advice.rows[advice.focus].candidate.label : "";
 }
@@ -89,14 +91,14 @@ TEST_CASE("a member survives the pauses below the shortest one that cost a membe
 TEST_CASE("two settings that are equally costly in different faults each win half of the varied rates") {
   const Advice advice =
       judged({row("a", 0, {crash(40)}), row("b", 0, {crash(0)}, {{.outage = 60, .lasted = 1}})});
-  CHECK(advice.wins[0] > 0.45);
-  CHECK(advice.wins[1] > 0.45);
+  CHECK(advice.wins[RowIndex{0}] > 0.45);
+  CHECK(advice.wins[RowIndex{1}] > 0.45);
 }
 
 TEST_CASE("the order of the candidates never changes the advice") {
   Stream random(7);
   for (int round = 0; round < 20; ++round) {
-    std::vector<Assessment> rows;
+    IdVector<RowIndex, Assessment> rows;
     for (const char* name : {"a", "b", "c", "d"}) {
       const double outage = 40 + 3 * static_cast<double>(random.below(4));
       rows.push_back(row(name, random.below(2), {crash(outage)}));

@@ -38,7 +38,7 @@ TEST_CASE("each fault hits the oldest member and another one, with shares that a
     REQUIRE(problems.to_text(Language::english).empty());
     for (const batch::Configuration& c : prepared->configurations) CHECK(c.advice.empty());
     const Study study = study_of(plan).value();
-    for (std::size_t f = 0; f < study.faults.size(); ++f) {
+    for (const FaultIndex f : study.faults.ids()) {
       double oldest = 0, other = 0;
       for (const Trial& trial : study.trials)
         if (trial.fault == f) (trial.hits_oldest ? oldest : other) += trial.share;

@@ -50,8 +50,7 @@ constexpr Text kRolloutNouns[] = {{"no restart", "solo cambiar los ajustes"},
 
 class AnswerMaker {
  public:
-  AnswerMaker(const Advice& advice, std::optional<std::size_t> present, const ReviewContext& review,
-              Page& page)
+  AnswerMaker(const Advice& advice, std::optional<RowIndex> present, const ReviewContext& review, Page& page)
       : advice_(advice),
         study_(advice.study),
         focus_(advice.rows[advice.focus]),
@@ -119,7 +118,7 @@ class AnswerMaker {
   }
 
   void add_urgent_remedy(const Risk& risk) {
-    const std::size_t row = risk.remedy.value();
+    const RowIndex row = risk.remedy.value();
     const Cell& cell = focus_.cells[risk.fault];
     if (risk.fault != verdict_.restart)
       page_.leads.push_back(words_(kWithYours, words_.consequence(cell), words_.condition(risk.fault)));
@@ -130,7 +129,7 @@ class AnswerMaker {
     rows_.shown = cell.worst;
   }
 
-  std::string gain_in(std::size_t row, std::size_t fault) const {
+  std::string gain_in(RowIndex row, FaultIndex fault) const {
     const Assessment& after = advice_.rows[row];
     if (study_.faults[fault].kind == FaultKind::pause && after.pause_doubling)
       return words_(kPausesAreSafe, Wording::safe_limit(after));
@@ -143,10 +142,10 @@ class AnswerMaker {
   }
 
   /// Says what becomes of the first harm of the verdict that the row makes better.
-  std::string gain(std::size_t row) const {
+  std::string gain(RowIndex row) const {
     const Assessment &before = advice_.rows[*present_], &after = advice_.rows[row];
     if (!review_.unsafe_cuts.empty()) return words_(kCutsAreSafe);
-    for (const std::size_t f : verdict_.faults)
+    for (const FaultIndex f : verdict_.faults)
       if (after.cells[f].worst && (after.cells[f].ending() < before.cells[f].ending() ||
                                    after.pause_doubling > before.pause_doubling))
         return as_paragraph({gain_in(row, f), after.cells[f].worst->lost == after.lost && after.lost
@@ -173,7 +172,7 @@ class AnswerMaker {
 
   /// The worst fault that the change makes worse. The risks name those with a split brain or a loss.
   std::string loss() const {
-    for (const std::size_t f : worse_faults(advice_.rows[*present_], focus_, study_))
+    for (const FaultIndex f : worse_faults(advice_.rows[*present_], focus_, study_))
       if (const Cell& cell = focus_.cells[f]; cell.ending() < Ending::degraded || is_common(advice_, f))
         return words_(kGetsWorseIn, words_.worse_clause(*present_, advice_.focus, f));
     return "";
@@ -194,7 +193,7 @@ class AnswerMaker {
                     page_.language);
   }
 
-  void add_remedy(std::size_t row) {
+  void add_remedy(RowIndex row) {
     const std::string name = words_.difference(row);
     if (std::ranges::count(page_.remedies, name, &Page::Option::name) > 0) return;
     rows_.remedies.push_back(row);
@@ -202,7 +201,7 @@ class AnswerMaker {
     page_.remedy_fixes.push_back(fix_to(advice_.rows[row].candidate, words_(kToApply, name)));
   }
 
-  bool has_pause_limit(std::size_t fault) const {
+  bool has_pause_limit(FaultIndex fault) const {
     return study_.faults[fault].kind == FaultKind::pause && focus_.cells[fault].has_split_brain() &&
            focus_.pause_doubling;
   }
@@ -286,7 +285,7 @@ class AnswerMaker {
   const Advice& advice_;
   const Study& study_;
   const Assessment& focus_;
-  std::optional<std::size_t> present_;
+  std::optional<RowIndex> present_;
   const ReviewContext& review_;
   Page& page_;
   Wording words_;
@@ -297,7 +296,7 @@ class AnswerMaker {
 
 }  // namespace
 
-AnswerRows add_answer(const Advice& advice, std::optional<std::size_t> present, const ReviewContext& review,
+AnswerRows add_answer(const Advice& advice, std::optional<RowIndex> present, const ReviewContext& review,
                       Page& page) {
   return AnswerMaker(advice, present, review, page).make();
 }

@@ -9,13 +9,13 @@ inline constexpr std::size_t kMostMainRisks = 3;
 
 struct AnswerRows {
   /// The rows of Page::remedies.
-  std::vector<std::size_t> remedies{};
+  std::vector<RowIndex> remedies{};
   /// The run that shows the first harm of the verdict.
   std::optional<Outcome> shown{};
 };
 
 /// `present` is the row with the user's settings, if they are known.
-AnswerRows add_answer(const Advice& advice, std::optional<std::size_t> present, const ReviewContext& review,
+AnswerRows add_answer(const Advice& advice, std::optional<RowIndex> present, const ReviewContext& review,
                       Page& page);
 
 }  // namespace netsplit::advice

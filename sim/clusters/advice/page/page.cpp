@@ -127,7 +127,7 @@ class PageMaker {
     page_.fields = fields_of(study_, words_, page_.language);
     const AnswerRows answer = add_answer(advice_, present_, review_, page_);
     if (answer.shown) page_.watch = command_for(program_ + " gui", *answer.shown, advice_, prepared_);
-    for (const std::size_t row : answer.remedies)
+    for (const RowIndex row : answer.remedies)
       if (std::ranges::count(columns_, row) == 0) columns_.push_back(row);
     if (differs()) add_changes(advice_.rows[*present_]);
     add_alternatives();
@@ -164,8 +164,8 @@ class PageMaker {
       (own.failover > focus_.failover ? page_.better : page_.worse)
           .push_back({words_(terms_.failover), words_(kUpTo, Wording::at_most(own.failover)),
                       words_(kUpTo, Wording::at_most(focus_.failover))});
-    const auto add = [&](const std::vector<std::size_t>& faults, std::vector<Page::Change>& changes) {
-      for (const std::size_t f : faults)
+    const auto add = [&](const std::vector<FaultIndex>& faults, std::vector<Page::Change>& changes) {
+      for (const FaultIndex f : faults)
         // The limits speak for these pauses.
         if (study_.faults[f].kind != FaultKind::pause || !own.pause_doubling)
           changes.push_back({words_.title(f), words_.harm(own.cells[f]), words_.harm(focus_.cells[f])});
@@ -176,7 +176,7 @@ class PageMaker {
          {std::pair(terms_.pause_kept, &Limits::pause), std::pair(terms_.cut_kept, &Limits::cut)})
       if (seconds_of(own.limits.*limit) && seconds_of(focus_.limits.*limit))
         add_limit(words_(title), kUpTo, (own.limits.*limit)->stated, (focus_.limits.*limit)->stated);
-    for (std::size_t f = 0; f < study_.faults.size(); ++f)
+    for (const FaultIndex f : study_.faults.ids())
       if (study_.faults[f].kind == FaultKind::restart && own.cells[f].worst &&
           focus_.cells[f].outage > own.cells[f].outage + kLeastRestartSeconds)
         page_.worse.push_back({words_(kOutageOf, words_.title(f)), Wording::at_most(own.cells[f].outage),
@@ -185,9 +185,9 @@ class PageMaker {
 
   void add_alternatives() {
     constexpr std::size_t kMostColumns = 5;
-    std::vector<std::size_t> others = same_strategy(advice_);
+    std::vector<RowIndex> others = same_strategy(advice_);
     std::ranges::copy(other_strategies(advice_), std::back_inserter(others));
-    for (const std::size_t r : others) {
+    for (const RowIndex r : others) {
       if (advice_.is_review() || r == advice_.focus || words_.objection(r).empty()) continue;
       // Of several timeouts with one flaw, the last is the closest to the answer.
       if (!page_.rejected.empty() && advice_.rows[r].candidate.strategy == focus_.candidate.strategy &&
@@ -197,7 +197,7 @@ class PageMaker {
       if (std::ranges::count(columns_, r) == 0) columns_.push_back(r);
     }
     columns_.resize(std::min(columns_.size(), kMostColumns));
-    for (const std::size_t r : columns_) {
+    for (const RowIndex r : columns_) {
       const Candidate& candidate = advice_.rows[r].candidate;
       const Text& role = r == present_                              ? kYours
                          : r != advice_.focus                       ? kAlternativeRole
@@ -253,19 +253,19 @@ class PageMaker {
     if (last > 0) page_.limits.push_back(std::move(bars));
   }
 
-  void add_group(const Text& title, const std::vector<std::size_t>& faults, bool is_folded) {
+  void add_group(const Text& title, const std::vector<FaultIndex>& faults, bool is_folded) {
     if (faults.empty()) return;
     page_.matrix.push_back({words_(title, faults.size()), is_folded});
-    for (const std::size_t f : faults) {
+    for (const FaultIndex f : faults) {
       Page::MatrixRow row{words_.title(f)};
-      for (const std::size_t r : columns_) {
+      for (const RowIndex r : columns_) {
         const Cell& cell = advice_.rows[r].cells[f];
         if (!cell.worst) {
           row.cells.push_back({.ending = words_(kNotRun)});
           continue;
         }
         const FurtherRun source = source_of(*cell.worst, advice_, prepared_);
-        const std::string& path = prepared_.plan.scenarios[source.scenario].path;
+        const std::string& path = prepared_.plan.scenarios[source.trial.index()].path;
         row.cells.push_back({rank_of(cell.ending()), words_.ending(*cell.worst), words_.count(cell),
                              command_for(program_ + " run", path, source.overrides), path, source.overrides});
       }
@@ -275,15 +275,14 @@ class PageMaker {
 
   void add_matrix() {
     const Assessment& own = advice_.rows[columns_.front()];
-    const std::vector<std::size_t> better = worse_faults(focus_, own, study_),
-                                   worse = worse_faults(own, focus_, study_);
-    std::vector<std::size_t> harmful, well;
-    for (std::size_t f = 0; f < study_.faults.size(); ++f)
+    const std::vector<FaultIndex> better = worse_faults(focus_, own, study_),
+                                  worse = worse_faults(own, focus_, study_);
+    std::vector<FaultIndex> harmful, well;
+    for (const FaultIndex f : study_.faults.ids())
       if (!study_.faults[f].is_aside && focus_.cells[f].worst && concerns(study_.faults[f], focus_, study_) &&
           std::ranges::count(better, f) + std::ranges::count(worse, f) == 0)
         (focus_.cells[f].ending() >= Ending::degraded ? harmful : well).push_back(f);
-    std::ranges::stable_sort(harmful, std::greater{},
-                             [&](std::size_t f) { return focus_.cells[f].ending(); });
+    std::ranges::stable_sort(harmful, std::greater{}, [&](FaultIndex f) { return focus_.cells[f].ending(); });
     add_group(kGroupBetter, better, false);
     add_group(kGroupWorse, worse, false);
     add_group(kGroupHarmful, harmful, !page_.matrix.empty());
@@ -330,9 +329,9 @@ class PageMaker {
   Wording words_;
   const Terms& terms_;
   const Assessment& focus_;
-  std::optional<std::size_t> present_;
+  std::optional<RowIndex> present_;
   /// The rows of Page::columns.
-  std::vector<std::size_t> columns_;
+  std::vector<RowIndex> columns_;
   Page page_;
 };
 

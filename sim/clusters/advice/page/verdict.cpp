@@ -39,7 +39,7 @@ constexpr Text kFoundByHunt{"netsplit found this by trying random cuts.",
 constexpr Text kPartOnly{"Only a part of the catalogue was run.",
                          "Solo se ha probado una parte del catálogo."};
 
-bool is_own_restart_split(const Advice& advice, std::size_t row, std::size_t fault) {
+bool is_own_restart_split(const Advice& advice, RowIndex row, FaultIndex fault) {
   const Cell& cell = advice.rows[row].cells[fault];
   return cell.has_split_brain() && cell.worst->is_in_pods &&
          advice.rows[advice.usual.value_or(advice.focus)].cells[fault].ending() < cell.ending();
@@ -47,17 +47,17 @@ bool is_own_restart_split(const Advice& advice, std::size_t row, std::size_t fau
 
 /// The worst fault of each kind that a verdict names.
 struct MainHarms {
-  std::optional<std::size_t> split, pause, restart;
+  std::optional<FaultIndex> split, pause, restart;
   /// The worst further restart that the advised change makes safe. It explains that change.
-  std::optional<std::size_t> mended;
+  std::optional<FaultIndex> mended;
 };
 
-MainHarms main_harms(const Advice& advice, std::size_t row) {
+MainHarms main_harms(const Advice& advice, RowIndex row) {
   MainHarms harms;
   for (const Risk& risk : risks_of(advice, row)) {
     if (!concerns(advice.study.faults[risk.fault], advice.rows[row], advice.study)) continue;
     const bool is_pause = advice.study.faults[risk.fault].kind == FaultKind::pause;
-    const auto note = [&](std::optional<std::size_t>& kind) { kind = kind.value_or(risk.fault); };
+    const auto note = [&](std::optional<FaultIndex>& kind) { kind = kind.value_or(risk.fault); };
     if (counts_as_unsafe(advice, row, risk.fault))
       note(is_pause && advice.rows[row].pause_doubling ? harms.pause : harms.split);
     else if (is_own_restart_split(advice, row, risk.fault)) {
@@ -71,7 +71,7 @@ MainHarms main_harms(const Advice& advice, std::size_t row) {
 
 class VerdictMaker {
  public:
-  VerdictMaker(const Advice& advice, std::size_t row, Language language, const ReviewContext& review)
+  VerdictMaker(const Advice& advice, RowIndex row, Language language, const ReviewContext& review)
       : advice_(advice),
         row_(row),
         own_(advice.rows[row]),
@@ -118,7 +118,7 @@ class VerdictMaker {
     else reasons_.push_back(words_(kAlsoHarm, parts.first, parts.second));
   }
 
-  void add_fault(const Text& opening, std::size_t fault) {
+  void add_fault(const Text& opening, FaultIndex fault) {
     add_harm(opening, words_.risk_parts(row_, fault));
     verdict_.faults.push_back(fault);
   }
@@ -155,7 +155,7 @@ class VerdictMaker {
   }
 
   const Advice& advice_;
-  std::size_t row_;
+  RowIndex row_;
   const Assessment& own_;
   Language language_;
   Wording words_;
@@ -166,7 +166,7 @@ class VerdictMaker {
 
 }  // namespace
 
-bool has_restart_risk(const Advice& advice, std::size_t row) {
+bool has_restart_risk(const Advice& advice, RowIndex row) {
   return main_harms(advice, row).restart.has_value();
 }
 
@@ -176,7 +176,7 @@ std::pair<std::string, std::string> hunted_risk(const Advice& advice, const User
           subject_of(advice.study.system).consequence({.ending = Ending::unsafe_at_end}, false).in(language)};
 }
 
-Verdict verdict_on(const Advice& advice, std::size_t row, Language language, const ReviewContext& review) {
+Verdict verdict_on(const Advice& advice, RowIndex row, Language language, const ReviewContext& review) {
   return VerdictMaker(advice, row, language, review).make();
 }
 
@@ -196,10 +196,10 @@ std::string first_verdict(const Advice& advice, Language language) {
   INVARIANT(advice.is_review(), "only a review has a first verdict");
   if (!rules_of(advice.study).has_resolver) return "";
   const Wording words(advice, language);
-  const Assessment& own = advice.rows.front();
-  const MainHarms harms = main_harms(advice, 0);
+  const Assessment& own = advice.rows[kOwnRow];
+  const MainHarms harms = main_harms(advice, kOwnRow);
   const auto stop = own.single_point ? std::optional(own.single_point->fault) : std::nullopt;
-  for (const std::optional<std::size_t>& fault : {harms.split, harms.pause, stop, harms.restart})
+  for (const std::optional<FaultIndex>& fault : {harms.split, harms.pause, stop, harms.restart})
     if (fault) return words(kFirstHarm, words.title(*fault));
   if (!own.candidate.warning.empty()) return words(kFirstWarning);
   return words(own.missed.empty() ? kNothingYet : kFirstMiss);

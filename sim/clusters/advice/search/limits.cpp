@@ -18,15 +18,15 @@ constexpr int kFirstProbeSeconds = 40, kLongestProbeSeconds = 1280;
 class LimitSearch {
  public:
   /// A run fails if its ending is `harm` or worse. Requires at least one fault.
-  LimitSearch(RunCache& cache, std::size_t row, const FaultList& faults, Ending harm)
+  LimitSearch(RunCache& cache, RowIndex row, const FaultList& faults, Ending harm)
       : cache_(cache), row_(row), harm_(harm), trials_(last_draws(cache, faults.front())) {
     // Only a pause of its holder can double the singleton.
     if (harm >= Ending::unsafe_for_a_while)
       trials_.erase(std::remove_if(trials_.begin() + 1, trials_.end(),
-                                   [&](std::size_t t) { return !cache.study().trials[t].hits_oldest; }),
+                                   [&](TrialIndex t) { return !cache.study().trials[t].hits_oldest; }),
                     trials_.end());
-    for (const std::size_t fault : faults)
-      for (const std::size_t trial : cache.trials_of(fault)) note(cache.runs(row, trial));
+    for (const FaultIndex fault : faults)
+      for (const TrialIndex trial : cache.trials_of(fault)) note(cache.runs(row, trial));
   }
 
   /// Nothing while runs are missing. The stated limit keeps `demanded` seconds if the runs do, and never
@@ -74,7 +74,7 @@ class LimitSearch {
   /// Once runs are missing, it orders no more and lets the loops run out.
   bool passes(int seconds, std::size_t runs) {
     if (is_waiting_) return true;
-    const std::vector<std::size_t> trials = runs == 1 ? std::vector{trials_.front()} : trials_;
+    const std::vector<TrialIndex> trials = runs == 1 ? std::vector{trials_.front()} : trials_;
     const auto outcomes =
         cache_.probe(row_, trials, std::chrono::seconds{seconds}, cache_.seeds_for(runs, trials.size()));
     is_waiting_ = !outcomes;
@@ -84,16 +84,16 @@ class LimitSearch {
   }
 
   RunCache& cache_;
-  std::size_t row_;
+  RowIndex row_;
   Ending harm_;
-  std::vector<std::size_t> trials_;
+  std::vector<TrialIndex> trials_;
   /// The shortest run that failed, and the shortest whole duration that is known to fail.
   std::optional<Outcome> failure_;
   int high_ = kLongestProbeSeconds + 1;
   bool is_waiting_ = false;
 };
 
-bool find_limit(RunCache& cache, std::size_t row, std::optional<Limit> Limits::* which, FaultKind kind,
+bool find_limit(RunCache& cache, RowIndex row, std::optional<Limit> Limits::* which, FaultKind kind,
                 Ending harm) {
   const FaultList faults = cache.faults_that([&](const Fault& fault) {
     return fault.kind == kind && fault.longest > Duration{0} && !fault.is_aside;
@@ -116,21 +116,22 @@ bool find_limit(RunCache& cache, std::size_t row, std::optional<Limit> Limits::*
 
 }  // namespace
 
-std::vector<std::size_t> last_draws(const RunCache& cache, std::size_t fault) {
-  const std::vector<Trial>& all = cache.study().trials;
-  std::vector<std::size_t> trials = cache.trials_of(fault);
-  std::erase_if(trials, [&](std::size_t t) {
-    return t + 1 < all.size() && all[t + 1].fault == fault && all[t + 1].hits_oldest == all[t].hits_oldest &&
-           all[t + 1].size == all[t].size;
+std::vector<TrialIndex> last_draws(const RunCache& cache, FaultIndex fault) {
+  const IdVector<TrialIndex, Trial>& all = cache.study().trials;
+  std::vector<TrialIndex> trials = cache.trials_of(fault);
+  std::erase_if(trials, [&](TrialIndex t) {
+    const TrialIndex next{t.index() + 1};
+    return next < all.next_id() && all[next].fault == fault && all[next].hits_oldest == all[t].hits_oldest &&
+           all[next].size == all[t].size;
   });
   return trials;
 }
 
-bool find_doubling(RunCache& cache, std::size_t row) {
+bool find_doubling(RunCache& cache, RowIndex row) {
   return find_limit(cache, row, &Limits::doubling, FaultKind::pause, Ending::unsafe_for_a_while);
 }
 
-bool find_limits(RunCache& cache, std::size_t row) {
+bool find_limits(RunCache& cache, RowIndex row) {
   const bool has_pause = find_limit(cache, row, &Limits::pause, FaultKind::pause, Ending::recovered);
   const bool has_cut = find_limit(cache, row, &Limits::cut, FaultKind::network, Ending::recovered);
   return find_doubling(cache, row) && has_pause && has_cut;

@@ -75,7 +75,7 @@ void run_until_rest(Simulation& simulation, SimTime last_step, Duration quiet) {
 }
 
 batch::Row simulate(Scenario scenario, const RunOrder& order, const Study& study, batch::RowMaker& maker) {
-  const Fault& fault = study.faults[study.trials[order.scenario].fault];
+  const Fault& fault = study.fault_of(order.trial);
   // Pods come back after minutes without a mark.
   const bool may_end = !order.is_whole && fault.kind != FaultKind::restart && scenario.settles &&
                        std::ranges::all_of(scenario.timeline, [&](const Step& step) {
@@ -102,9 +102,9 @@ RunResult carry_out(const RunOrder& order, const batch::Prepared& prepared, cons
   std::vector<std::size_t> positions;
   for (std::size_t s = 0; s < order.settings.size(); ++s) {
     Problems problems;
-    auto scenario =
-        read_scenario(prepared.scenarios[order.scenario].tree, prepared.plan.scenarios[order.scenario].path,
-                      registry, {order.seed, order.settings[s], ""}, problems);
+    auto scenario = read_scenario(prepared.scenarios[order.trial.index()].tree,
+                                  prepared.plan.scenarios[order.trial.index()].path, registry,
+                                  {order.seed, order.settings[s], ""}, problems);
     if (!scenario) {
       result.rows[s] = batch::broken_row(0, {{}, 0, "", order.seed, problems.to_text(Language::english)});
       continue;

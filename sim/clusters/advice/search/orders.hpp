@@ -10,9 +10,9 @@
 
 namespace netsplit::advice {
 
-/// One scenario and one seed, under settings that differ only in their strategy.
+/// One trial and one seed, under settings that differ only in their strategy.
 struct RunOrder {
-  std::size_t scenario = 0;
+  TrialIndex trial{};
   std::uint64_t seed = 1;
   /// Each is a list of values for --set.
   std::vector<std::vector<std::string>> settings{};

@@ -12,13 +12,13 @@ namespace {
 enum class Answer : std::uint8_t { waiting, no, yes };
 
 /// The rows that may help, the preferred one first.
-std::vector<std::size_t> rivals_of(RunCache& cache, std::size_t row) {
+std::vector<RowIndex> rivals_of(RunCache& cache, RowIndex row) {
   const Advice& advice = cache.advice();
-  std::vector<std::size_t> rivals{advice.focus};
+  std::vector<RowIndex> rivals{advice.focus};
   const Candidate own = advice.rows[row].candidate;
-  for (std::size_t r = 0; r < advice.rows.size(); ++r) {
+  for (const RowIndex r : advice.rows.ids()) {
     const Candidate& other = advice.rows[r].candidate;
-    const bool is_near = advice.is_review() ? row == 0
+    const bool is_near = advice.is_review() ? row == kOwnRow
                                             : !own.is_variation && (other.strategy == own.strategy ||
                                                                     other.timeouts == own.timeouts);
     if (is_near && !other.is_variation &&
@@ -32,7 +32,7 @@ std::vector<std::size_t> rivals_of(RunCache& cache, std::size_t row) {
     for (const Variation& variation : subject_of(cache.study().system).variations(own, cache.study()))
       if (const auto added = cache.propose(variation.settings, row)) rivals.push_back(*added);
   std::erase(rivals, row);
-  std::ranges::stable_sort(rivals, {}, [&](std::size_t r) {
+  std::ranges::stable_sort(rivals, {}, [&](RowIndex r) {
     const Candidate& other = advice.rows[r].candidate;
     return std::tuple(r != advice.focus, other.availability, other.strategy != own.strategy,
                       other.timeouts != own.timeouts);
@@ -42,7 +42,7 @@ std::vector<std::size_t> rivals_of(RunCache& cache, std::size_t row) {
 
 /// Whether `other` fails no step of the rule that `own` passes.
 bool adds_no_failure(const Assessment& other, const Assessment& own, const Study& study) {
-  for (std::size_t f = 0; f < other.cells.size(); ++f) {
+  for (const FaultIndex f : other.cells.ids()) {
     const Cell &after = other.cells[f], &before = own.cells[f];
     if (after.is_unsafe && (!before.is_unsafe || after.ending() > before.ending())) return false;
     if (study.faults[f].must_survive && after.ending() >= Ending::stalled &&
@@ -117,8 +117,7 @@ Answer confirm(RunCache& cache, const Remedy& remedy, const Bound& bound) {
   return fails() ? Answer::no : Answer::yes;
 }
 
-bool find_remedy(RunCache& cache, std::size_t row, std::size_t fault,
-                 const std::vector<std::size_t>& rivals) {
+bool find_remedy(RunCache& cache, RowIndex row, FaultIndex fault, const std::vector<RowIndex>& rivals) {
   const Ending harm = cache.row(row).cells[fault].ending();
   // Where chance decides, a run with few survivors is close to a full stop.
   const Ending good =
@@ -129,9 +128,10 @@ bool find_remedy(RunCache& cache, std::size_t row, std::size_t fault,
   else if (harm == Ending::degraded && cache.row(row).cells[fault].has_two_writers)
     bounds.push_back({Ending::impaired, true});
   for (const Bound& bound : bounds)
-    for (const std::size_t rival : rivals) {
-      const Answer answer = confirm(cache, {row, fault, rival}, bound);
-      if (answer == Answer::yes) cache.advice().remedies.push_back({row, fault, rival});
+    for (const RowIndex rival : rivals) {
+      const Remedy remedy{.of = row, .fault = fault, .by = rival};
+      const Answer answer = confirm(cache, remedy, bound);
+      if (answer == Answer::yes) cache.advice().remedies.push_back(remedy);
       if (answer != Answer::no) return answer == Answer::yes;
     }
   return true;
@@ -139,18 +139,18 @@ bool find_remedy(RunCache& cache, std::size_t row, std::size_t fault,
 
 }  // namespace
 
-bool find_remedies(RunCache& cache, std::size_t row) {
-  const std::vector<std::size_t> rivals = rivals_of(cache, row);
+bool find_remedies(RunCache& cache, RowIndex row) {
+  const std::vector<RowIndex> rivals = rivals_of(cache, row);
   bool is_done = true;
   for (const Risk& risk : risks_of(cache.advice(), row))
     is_done = find_remedy(cache, row, risk.fault, rivals) && is_done;
   return is_done;
 }
 
-bool find_price(RunCache& cache, std::size_t from, std::size_t to) {
+bool find_price(RunCache& cache, RowIndex from, RowIndex to) {
   const FaultList faults = cache.faults_that([](const Fault& fault) { return !fault.is_aside; });
   if (!cache.need(to, faults, 1)) return false;
-  const auto compare = [&](std::size_t f) {
+  const auto compare = [&](FaultIndex f) {
     const auto seems_worse = [&] {
       const Cell &before = cache.row(from).cells[f], &after = cache.row(to).cells[f];
       return after.ending() > before.ending() ||

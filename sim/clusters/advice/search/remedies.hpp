@@ -12,8 +12,8 @@ inline constexpr std::size_t kVaryingRuns = 20;
 // These return false while runs are missing.
 
 /// Adds to Advice::remedies. Requires that the row has run the catalogue.
-bool find_remedies(RunCache& cache, std::size_t row);
+bool find_remedies(RunCache& cache, RowIndex row);
 /// Makes the runs that worse_faults() needs to compare two rows.
-bool find_price(RunCache& cache, std::size_t from, std::size_t to);
+bool find_price(RunCache& cache, RowIndex from, RowIndex to);
 
 }  // namespace netsplit::advice

@@ -15,12 +15,12 @@ RunCache::RunCache(Study study, const batch::Prepared& prepared, const Registry&
       registry_(registry),
       endings_(prepared.measures),
       advice_(assess_all(std::move(study), prepared, grid)),
-      rows_(advice_.rows.size(), {std::vector<std::vector<Outcome>>(advice_.study.trials.size())}),
+      rows_(advice_.rows.size(), {RunsByTrial(advice_.study.trials.size())}),
       trials_(advice_.study.faults.size()) {
   advice_.is_searched = true;
-  for (std::size_t t = 0; t < advice_.study.trials.size(); ++t) {
+  for (const TrialIndex t : advice_.study.trials.ids()) {
     trials_[advice_.study.trials[t].fault].push_back(t);
-    for (std::size_t r = 0; r < grid.size(); ++r) {
+    for (const RowIndex r : grid.ids()) {
       rows_[r].runs[t] = grid[r][t];
       for (RunKey key = key_of(r, t); key.seed < seeds(); ++key.seed) results_[key] = grid[r][t][key.seed];
     }
@@ -28,7 +28,7 @@ RunCache::RunCache(Study study, const batch::Prepared& prepared, const Registry&
 }
 
 Advice& RunCache::advice() {
-  for (std::size_t r = 0; r < rows_.size(); ++r) {
+  for (const RowIndex r : rows_.ids()) {
     if (!std::exchange(rows_[r].is_stale, false)) continue;
     advice_.rows[r] = assess(advice_.rows[r].candidate, rows_[r].runs, study());
     apply_limits(rows_[r].limits, study(), advice_.rows[r]);
@@ -36,25 +36,25 @@ Advice& RunCache::advice() {
   return advice_;
 }
 
-std::optional<std::size_t> RunCache::propose(const Settings& settings, std::size_t from) {
+std::optional<RowIndex> RunCache::propose(const Settings& settings, RowIndex from) {
   const Settings& present = advice_.rows[from].candidate.settings;
   if (!subject_of(study().system).key_changes(settings, &present, study()).can_be_recommended()) return {};
   return add(settings);
 }
 
-std::optional<std::size_t> RunCache::add(const Settings& settings) {
-  for (std::size_t r = 0; r < rows_.size(); ++r)
+std::optional<RowIndex> RunCache::add(const Settings& settings) {
+  for (const RowIndex r : rows_.ids())
     if (advice_.rows[r].candidate.settings == settings) return r;
   // Warnings depend on the number of members, so one scenario of each size shows them all.
   Study sample = study();
   sample.trials.clear();
   batch::Plan plan;
-  for (std::size_t t = 0; t < study().trials.size(); ++t) {
+  for (const TrialIndex t : study().trials.ids()) {
     if (std::ranges::count(sample.trials, study().trials[t].members, &Trial::members) > 0) continue;
     sample.trials.push_back(study().trials[t]);
-    plan.scenarios.push_back(prepared_.plan.scenarios[t]);
+    plan.scenarios.push_back(prepared_.plan.scenarios[t.index()]);
   }
-  plan.sets = sets_of(settings, 0);
+  plan.sets = sets_of(settings, TrialIndex{0});
   plan.study = to_json(sample);
   Problems problems;
   const auto prepared = batch::prepare(std::move(plan), registry_, problems);
@@ -63,12 +63,14 @@ std::optional<std::size_t> RunCache::add(const Settings& settings) {
   candidate.settings = settings;
   candidate.configurations.clear();
   candidate.is_variation = true;
-  rows_.push_back({std::vector<std::vector<Outcome>>(study().trials.size())});
+  const RowIndex row = rows_.next_id();
+  INVARIANT(row == advice_.rows.next_id(), "each row of the advice has its runs");
+  rows_.push_back({RunsByTrial(study().trials.size())});
   advice_.rows.push_back(assess(std::move(candidate), rows_.back().runs, study()));
-  return rows_.size() - 1;
+  return row;
 }
 
-void RunCache::set_limits(std::size_t row, const Limits& limits) {
+void RunCache::set_limits(RowIndex row, const Limits& limits) {
   rows_[row].limits = limits;
   apply_limits(limits, study(), advice_.rows[row]);
 }
@@ -78,17 +80,17 @@ std::size_t RunCache::seeds_for(std::size_t runs, std::size_t trials) const {
   return (runs + each - 1) / std::max<std::size_t>(each, 1);
 }
 
-std::size_t RunCache::conditions(std::size_t row) const {
+std::size_t RunCache::conditions(RowIndex row) const {
   return std::max<std::size_t>(advice_.rows[row].candidate.configurations.size(), 1);
 }
 
-std::vector<std::string> RunCache::sets_of(const Settings& settings, std::size_t trial) const {
+std::vector<std::string> RunCache::sets_of(const Settings& settings, TrialIndex trial) const {
   const Trial& own = study().trials[trial];
   return subject_of(study().system)
-      .sets_for(settings, study().faults[own.fault], own, prepared_.scenarios[trial].tree);
+      .sets_for(settings, study().faults[own.fault], own, prepared_.scenarios[trial.index()].tree);
 }
 
-RunCache::RunKey RunCache::key_of(std::size_t row, std::size_t trial) {
+RunCache::RunKey RunCache::key_of(RowIndex row, TrialIndex trial) {
   const auto [known, is_new] = rows_[row].keys.emplace(trial, RunKey{trial});
   if (!is_new) return known->second;
   const auto number_of = [&](const Settings& settings) {
@@ -103,7 +105,7 @@ RunCache::RunKey RunCache::key_of(std::size_t row, std::size_t trial) {
   return known->second;
 }
 
-const Outcome* RunCache::find(std::size_t row, std::size_t trial, std::size_t number, Duration lasts) {
+const Outcome* RunCache::find(RowIndex row, TrialIndex trial, std::size_t number, Duration lasts) {
   RunKey key = key_of(row, trial);
   key.seed = number / conditions(row);
   key.condition = number % conditions(row);
@@ -113,10 +115,10 @@ const Outcome* RunCache::find(std::size_t row, std::size_t trial, std::size_t nu
   return nullptr;
 }
 
-bool RunCache::need(std::size_t row, const FaultList& faults, std::size_t seeds) {
+bool RunCache::need(RowIndex row, const FaultList& faults, std::size_t seeds) {
   bool has_all = true;
-  for (const std::size_t fault : faults)
-    for (const std::size_t trial : trials_[fault]) {
+  for (const FaultIndex fault : faults)
+    for (const TrialIndex trial : trials_[fault]) {
       std::vector<Outcome>& runs = rows_[row].runs[trial];
       for (std::size_t number = runs.size(); number < seeds * conditions(row); ++number) {
         const Outcome* const found = find(row, trial, number, Duration{0});
@@ -130,34 +132,34 @@ bool RunCache::need(std::size_t row, const FaultList& faults, std::size_t seeds)
   return has_all;
 }
 
-bool RunCache::need_runs(std::size_t row, std::size_t fault, std::size_t runs) {
+bool RunCache::need_runs(RowIndex row, FaultIndex fault, std::size_t runs) {
   return need(row, {fault}, std::max(seeds(), seeds_for(runs, trials_[fault].size())));
 }
 
-std::optional<std::vector<Outcome>> RunCache::probe(std::size_t row, const std::vector<std::size_t>& trials,
+std::optional<std::vector<Outcome>> RunCache::probe(RowIndex row, const std::vector<TrialIndex>& trials,
                                                     Duration lasts, std::size_t seeds) {
   std::vector<Outcome> runs;
-  for (const std::size_t trial : trials)
+  for (const TrialIndex trial : trials)
     for (std::size_t number = 0; number < seeds * conditions(row); ++number)
       if (const Outcome* const found = find(row, trial, number, lasts)) runs.push_back(*found);
   if (runs.size() < trials.size() * seeds * conditions(row)) return {};
   return runs;
 }
 
-std::uint64_t RunCache::number_run(const RunKey& key, std::size_t row) {
+std::uint64_t RunCache::number_run(const RunKey& key, RowIndex row) {
   const Candidate& candidate = advice_.rows[row].candidate;
   Overrides overrides{prepared_.plan.seeds.first + key.seed, {}, ""};
   if (candidate.configurations.empty()) {
     overrides.sets = sets_of(candidate.settings, key.trial);
   } else {
     const std::size_t configuration =
-        key.trial * prepared_.configurations_each() + candidate.configurations[key.condition];
+        key.trial.index() * prepared_.configurations_each() + candidate.configurations[key.condition];
     if (key.seed < seeds() && key.lasts_ns == 0) return configuration * seeds() + key.seed;
     overrides.sets = prepared_.configurations[configuration].overrides.sets;
   }
   if (key.lasts_ns != 0)
-    std::ranges::copy(lasting(prepared_.scenarios[key.trial].tree,
-                              study().faults[study().trials[key.trial].fault], Duration{key.lasts_ns}),
+    std::ranges::copy(lasting(prepared_.scenarios[key.trial.index()].tree, study().fault_of(key.trial),
+                              Duration{key.lasts_ns}),
                       std::back_inserter(overrides.sets));
   advice_.further.push_back({key.trial, std::move(overrides)});
   return prepared_.rows() + advice_.further.size() - 1;

@@ -12,8 +12,7 @@
 
 namespace netsplit::advice {
 
-/// Positions in Study::faults.
-using FaultList = std::vector<std::size_t>;
+using FaultList = std::vector<FaultIndex>;
 
 class RunCache {
  public:
@@ -22,37 +21,35 @@ class RunCache {
 
   /// Its rows sum up the runs that need() has found. add() invalidates references to them.
   Advice& advice();
-  const Assessment& row(std::size_t row) { return advice().rows[row]; }
+  const Assessment& row(RowIndex row) { return advice().rows[row]; }
   const Study& study() const { return advice_.study; }
   /// Returns the row with these settings, and adds a variation if there is none. Nothing if they cannot run.
-  std::optional<std::size_t> add(const Settings& settings);
+  std::optional<RowIndex> add(const Settings& settings);
   /// The same for a change of row `from`. Nothing if its keys cannot be recommended.
-  std::optional<std::size_t> propose(const Settings& settings, std::size_t from);
-  void set_limits(std::size_t row, const Limits& limits);
+  std::optional<RowIndex> propose(const Settings& settings, RowIndex from);
+  void set_limits(RowIndex row, const Limits& limits);
 
   template <class Is>
   FaultList faults_that(Is is) const {
     FaultList found;
-    for (std::size_t f = 0; f < study().faults.size(); ++f)
+    for (const FaultIndex f : study().faults.ids())
       if (is(study().faults[f])) found.push_back(f);
     return found;
   }
-  const std::vector<std::size_t>& trials_of(std::size_t fault) const { return trials_[fault]; }
+  const std::vector<TrialIndex>& trials_of(FaultIndex fault) const { return trials_[fault]; }
   /// The seeds of the plan.
   std::size_t seeds() const { return static_cast<std::size_t>(prepared_.plan.seeds.count()); }
   /// The seeds that give each of so many trials its part of `runs`. Large clusters get fewer.
   std::size_t seeds_for(std::size_t runs, std::size_t trials) const;
 
   /// Whether the row has the first `seeds` seeds of every trial of these faults.
-  bool need(std::size_t row, const FaultList& faults, std::size_t seeds);
+  bool need(RowIndex row, const FaultList& faults, std::size_t seeds);
   /// The same for about that many runs of one fault, and at least the seeds of the plan.
-  bool need_runs(std::size_t row, std::size_t fault, std::size_t runs);
-  const std::vector<Outcome>& runs(std::size_t row, std::size_t trial) const {
-    return rows_[row].runs[trial];
-  }
+  bool need_runs(RowIndex row, FaultIndex fault, std::size_t runs);
+  const std::vector<Outcome>& runs(RowIndex row, TrialIndex trial) const { return rows_[row].runs[trial]; }
   /// Runs trials with another duration of their fault. These runs do not count for the row. Requires
   /// Fault::longest.
-  std::optional<std::vector<Outcome>> probe(std::size_t row, const std::vector<std::size_t>& trials,
+  std::optional<std::vector<Outcome>> probe(RowIndex row, const std::vector<TrialIndex>& trials,
                                             Duration lasts, std::size_t seeds);
   /// Grows whenever a row gets runs.
   std::uint64_t revision() const { return revision_; }
@@ -67,16 +64,16 @@ class RunCache {
  private:
   /// Rows whose settings differ only in ways that do not affect a trial have the same key for it.
   struct RunKey {
-    std::size_t trial = 0, seed = 0, condition = 0;
+    TrialIndex trial{};
+    std::size_t seed = 0, condition = 0;
     std::int64_t lasts_ns = 0;
     /// Positions in `known_sets_`: all values of --set without the strategy, and with it.
     std::size_t family = 0, sets = 0;
     friend auto operator<=>(const RunKey&, const RunKey&) = default;
   };
   struct RowRuns {
-    /// By trial.
-    std::vector<std::vector<Outcome>> runs;
-    std::map<std::size_t, RunKey> keys{};
+    RunsByTrial runs;
+    std::map<TrialIndex, RunKey> keys{};
     Limits limits{};
     bool is_stale = false;
   };
@@ -87,24 +84,23 @@ class RunCache {
     bool is_kept = false;
   };
 
-  std::size_t conditions(std::size_t row) const;
-  std::vector<std::string> sets_of(const Settings& settings, std::size_t trial) const;
-  RunKey key_of(std::size_t row, std::size_t trial);
+  std::size_t conditions(RowIndex row) const;
+  std::vector<std::string> sets_of(const Settings& settings, TrialIndex trial) const;
+  RunKey key_of(RowIndex row, TrialIndex trial);
   /// `number` counts through the conditions first, and then through the seeds. Null if the run is missing.
-  const Outcome* find(std::size_t row, std::size_t trial, std::size_t number, Duration lasts);
-  std::uint64_t number_run(const RunKey& key, std::size_t row);
+  const Outcome* find(RowIndex row, TrialIndex trial, std::size_t number, Duration lasts);
+  std::uint64_t number_run(const RunKey& key, RowIndex row);
 
   const batch::Prepared& prepared_;
   const Registry& registry_;
   EndingReader endings_;
   Advice advice_;
-  std::vector<RowRuns> rows_;
-  /// By fault.
-  std::vector<std::vector<std::size_t>> trials_;
+  IdVector<RowIndex, RowRuns> rows_;
+  IdVector<FaultIndex, std::vector<TrialIndex>> trials_;
   std::map<std::vector<std::string>, std::size_t> known_sets_;
   std::map<RunKey, Outcome> results_;
   /// With the first row that has asked for each.
-  std::map<RunKey, std::size_t> missing_;
+  std::map<RunKey, RowIndex> missing_;
   std::vector<std::vector<Ordered>> ordered_;
   std::vector<batch::Row> plan_rows_;
   std::uint64_t revision_ = 0;

@@ -12,21 +12,21 @@ namespace netsplit::advice {
 namespace {
 
 /// Unlike all_of, it asks about every item, so that all their runs are ordered at once.
-template <class Ask>
-bool all_done(const std::vector<std::size_t>& items, Ask ask) {
+template <class Index, class Ask>
+bool all_done(const std::vector<Index>& items, Ask ask) {
   return std::ranges::count_if(items, ask) == std::ssize(items);
 }
 
 /// If only the doubt about its mean keeps a cheaper finalist from winning: the faults that cause this doubt.
-FaultList uncertain_faults(const Advice& advice, const std::vector<std::size_t>& finalists) {
+FaultList uncertain_faults(const Advice& advice, const std::vector<RowIndex>& finalists) {
   constexpr double kCheaper = 0.9, kNotableError = 0.02;
   const Assessment &leader = advice.rows[advice.focus],
                    &rival = advice.rows[std::ranges::min(
-                       finalists, {}, [&](std::size_t r) { return advice.rows[r].minutes_a_year; })];
+                       finalists, {}, [&](RowIndex r) { return advice.rows[r].minutes_a_year; })];
   const double notable_seconds = kNotableError * 60 * leader.minutes_a_year;
+  if (rival.minutes_a_year >= kCheaper * leader.minutes_a_year) return {};
   FaultList faults;
-  for (std::size_t f = 0; f < leader.cells.size() && rival.minutes_a_year < kCheaper * leader.minutes_a_year;
-       ++f)
+  for (const FaultIndex f : leader.cells.ids())
     if (const double rate = advice.study.faults[f].per_year;
         rate * rate * (leader.cells[f].variance + rival.cells[f].variance) >
         notable_seconds * notable_seconds)
@@ -58,7 +58,7 @@ Search::Search(Study study, const batch::Prepared& prepared, const Registry& reg
   }
   INVARIANT(cache_.advice().rows.size() == 1, "the plan of a review has only the user's settings");
   for (const Settings& settings : options.changes)
-    if (const auto row = cache_.propose(settings, 0))
+    if (const auto row = cache_.propose(settings, kOwnRow))
       cache_.advice().rows[*row].candidate.is_variation = false;
   cache_.advice().usual = cache_.add(options.defaults);
 }
@@ -69,8 +69,8 @@ std::vector<RunOrder> Search::next() {
   return {};
 }
 
-void Search::choose(std::size_t row) {
-  INVARIANT(stage_ == Stage::done && row < cache_.advice().rows.size(), "a choice follows a whole search");
+void Search::choose(RowIndex row) {
+  INVARIANT(stage_ == Stage::done && row < cache_.advice().rows.next_id(), "a choice follows a whole search");
   chosen_ = row;
   stage_ = Stage::rank;
 }
@@ -78,9 +78,7 @@ void Search::choose(std::size_t row) {
 /// A stage is over when it has all its runs, and a further pass has asked for none.
 bool Search::advance() {
   const std::uint64_t revision = cache_.revision();
-  const auto examine_all = [&] {
-    return all_done(described(), [&](std::size_t row) { return examine(row); });
-  };
+  const auto examine_all = [&] { return all_done(described(), [&](RowIndex row) { return examine(row); }); };
   if (stage_ == Stage::full_stop && !time_full_stop()) return false;
   if (stage_ == Stage::own && !run_own_settings()) return false;
   if (stage_ == Stage::rank && !rank()) return false;
@@ -99,10 +97,10 @@ bool Search::advance() {
 bool Search::time_full_stop() {
   const FaultList faults = cache_.faults_that([](const Fault& fault) { return fault.name == kFullStop; });
   if (faults.empty() || cache_.study().times.is_restart_measured) return true;
-  const std::size_t row = leading_row(cache_.advice());
+  const RowIndex row = leading_row(cache_.advice());
   if (!cache_.need(row, faults, 1)) return false;
   std::vector<Outcome> runs;
-  for (const std::size_t trial : cache_.trials_of(faults.front()))
+  for (const TrialIndex trial : cache_.trials_of(faults.front()))
     runs.push_back(cache_.runs(row, trial).front());
   measure_full_stop(runs, cache_.advice().study);
   return true;
@@ -111,30 +109,30 @@ bool Search::time_full_stop() {
 /// A review shows a first result from these runs. The defaults can excuse a fault, so they meet it too.
 bool Search::run_own_settings() {
   if (!cache_.advice().is_review()) return true;
-  const std::optional<std::size_t> usual = cache_.advice().usual;
-  const auto run_defaults = [&](std::size_t f) {
-    return !usual || !cache_.row(0).cells[f].has_split_brain() ||
+  const std::optional<RowIndex> usual = cache_.advice().usual;
+  const auto run_defaults = [&](FaultIndex f) {
+    return !usual || !cache_.row(kOwnRow).cells[f].has_split_brain() ||
            !rules_of(cache_.study()).excuses_defaults || cache_.need(*usual, {f}, 1);
   };
-  if (!cache_.need(0, counted_, 1) || !all_done(counted_, run_defaults)) return false;
+  if (!cache_.need(kOwnRow, counted_, 1) || !all_done(counted_, run_defaults)) return false;
   first_ = cache_.advice();
   return true;
 }
 
 /// A review takes the first change that passes, so it tests one at a time.
-std::vector<std::size_t> Search::contenders() {
+std::vector<RowIndex> Search::contenders() {
   const Advice& advice = cache_.advice();
   return advice.is_review() ? std::vector{advice.focus} : shortlist(advice);
 }
 
 /// The contenders that more seeds could make the winner.
-std::vector<std::size_t> Search::finalists() {
+std::vector<RowIndex> Search::finalists() {
   // A row with more changes must save 10 %, and one with fewer may cost more. The rest is room for chance.
   constexpr double kWithMoreChanges = 1.05, kWithFewerChanges = 2;
   const Advice& advice = cache_.advice();
   const Assessment& leader = advice.rows[advice.focus];
-  std::vector<std::size_t> rows = contenders();
-  std::erase_if(rows, [&](std::size_t r) {
+  std::vector<RowIndex> rows = contenders();
+  std::erase_if(rows, [&](RowIndex r) {
     const Assessment& row = advice.rows[r];
     return row.minutes_a_year >
            leader.minutes_a_year *
@@ -147,12 +145,12 @@ std::vector<std::size_t> Search::finalists() {
 bool Search::rank() {
   Advice& advice = cache_.advice();
   advice.focus = chosen_.value_or(leading_row(advice));
-  std::vector<std::size_t> all, shown = contenders(), passing = contenders();
-  for (std::size_t r = 0; r < advice.rows.size(); ++r)
+  std::vector<RowIndex> all, shown = contenders(), passing = contenders();
+  for (const RowIndex r : advice.rows.ids())
     if (!advice.rows[r].candidate.is_variation) all.push_back(r);
   if (!advice.is_review()) std::ranges::copy(matrix_columns(advice), std::back_inserter(shown));
-  std::erase_if(passing, [&](std::size_t r) { return !advice.rows[r].passes(); });
-  const std::tuple<std::vector<std::size_t>, FaultList, std::size_t> steps[] = {
+  std::erase_if(passing, [&](RowIndex r) { return !advice.rows[r].passes(); });
+  const std::tuple<std::vector<RowIndex>, FaultList, std::size_t> steps[] = {
       {all, counted_, is_exhaustive_ ? cache_.seeds() : 0},
       {advice.is_review() ? contenders() : all, gate_, 1},
       {shown, priced_, 1},
@@ -163,7 +161,7 @@ bool Search::rank() {
   const std::uint64_t revision = cache_.revision();
   for (const auto& step : steps) {
     if (!all_done(std::get<0>(step),
-                  [&](std::size_t r) { return cache_.need(r, std::get<1>(step), std::get<2>(step)); }))
+                  [&](RowIndex r) { return cache_.need(r, std::get<1>(step), std::get<2>(step)); }))
       return false;
     if (cache_.revision() != revision) break;
   }
@@ -174,7 +172,7 @@ bool Search::rank() {
 bool Search::repair() {
   const Candidate winner = cache_.row(ranked_.focus).candidate;
   if (winner.configurations.size() > 1) return true;
-  std::size_t best = ranked_.focus;
+  RowIndex best = ranked_.focus;
   for (const Variation& variation : subject_of(cache_.study().system).variations(winner, cache_.study())) {
     if (!variation.is_repair) continue;
     // Each repair keeps those before it.
@@ -192,25 +190,25 @@ bool Search::repair() {
   return true;
 }
 
-std::vector<std::size_t> Search::described() {
+std::vector<RowIndex> Search::described() {
   const Advice& advice = cache_.advice();
-  std::vector<std::size_t> rows{advice.focus};
-  for (const std::optional<std::size_t>& row : {present_row(advice), fast_row(advice)})
+  std::vector<RowIndex> rows{advice.focus};
+  for (const std::optional<RowIndex>& row : {present_row(advice), fast_row(advice)})
     if (row && std::ranges::count(rows, *row) == 0) rows.push_back(*row);
   return rows;
 }
 
-bool Search::examine(std::size_t row) {
+bool Search::examine(RowIndex row) {
   const FaultList aside = cache_.faults_that([](const Fault& fault) { return fault.is_aside; });
   if (!cache_.need(row, counted_, cache_.seeds()) ||
       (row == cache_.advice().focus && !cache_.need(row, aside, 1)))
     return false;
-  const auto deepen = [&](std::size_t f) {
+  const auto deepen = [&](FaultIndex f) {
     const bool has_goal = cache_.study().goal.contains(Demand::failover);
     const bool depends_on_phases = !rules_of(cache_.study()).has_one_timeout;
     const bool times_failover = cache_.study().faults[f].must_survive && (has_goal || depends_on_phases);
     // Without a goal, the first fault stands for all.
-    const bool needs_more = times_failover && depends_on_phases && (f == 0 || has_goal);
+    const bool needs_more = times_failover && depends_on_phases && (f == FaultIndex{0} || has_goal);
     const Cell& cell = cache_.row(row).cells[f];
     return !(cell.varies || cell.has_near_miss || times_failover) ||
            cache_.need_runs(row, f, (needs_more ? 4 : 1) * kVaryingRuns);
@@ -220,13 +218,13 @@ bool Search::examine(std::size_t row) {
 
 bool Search::add_remedies() {
   cache_.advice().remedies.clear();
-  const std::size_t focus = cache_.advice().focus, present = present_row(cache_.advice()).value_or(focus);
+  const RowIndex focus = cache_.advice().focus, present = present_row(cache_.advice()).value_or(focus);
   if (present != focus && !(find_price(cache_, present, focus) && find_price(cache_, focus, present)))
     return false;
   const bool has_focus = find_remedies(cache_, focus);
   if (!cache_.advice().is_review()) return has_focus;
-  const std::optional<std::size_t> usual = cache_.advice().usual;
-  const auto run_defaults = [&](std::size_t f) {
+  const std::optional<RowIndex> usual = cache_.advice().usual;
+  const auto run_defaults = [&](FaultIndex f) {
     return !usual || cache_.row(present).cells[f].ending() < Ending::degraded ||
            cache_.need(*usual, {f}, cache_.runs(present, cache_.trials_of(f).front()).size());
   };
@@ -239,11 +237,11 @@ bool Search::run_shown_faults() {
   const FaultList faults = cache_.faults_that(
       [](const Fault& fault) { return fault.is_aside && fault.kind != FaultKind::restart; });
   const Advice& advice = cache_.advice();
-  const std::vector<std::size_t> in_full = described();
-  std::vector<std::size_t> rows = in_full;
-  for (std::size_t r = 0; r < advice.rows.size() && !advice.is_review(); ++r)
-    if (!advice.rows[r].candidate.is_variation) rows.push_back(r);
-  return all_done(rows, [&](std::size_t row) {
+  const std::vector<RowIndex> in_full = described();
+  std::vector<RowIndex> rows = in_full;
+  for (const RowIndex r : advice.rows.ids())
+    if (!advice.is_review() && !advice.rows[r].candidate.is_variation) rows.push_back(r);
+  return all_done(rows, [&](RowIndex row) {
     const bool has_lost =
         !is_exhaustive_ && !cache_.row(row).passes() && std::ranges::count(in_full, row) == 0;
     return cache_.need(row, faults, has_lost ? 1 : cache_.seeds());
@@ -252,7 +250,7 @@ bool Search::run_shown_faults() {
 
 void Search::finish() {
   Advice& advice = cache_.advice();
-  for (const std::size_t f : counted_)
+  for (const FaultIndex f : counted_)
     INVARIANT(cache_.trials_of(f).empty() || advice.rows[advice.focus].cells[f].worst,
               "the answer's setting has met each fault that counts");
   for (const Remedy& remedy : advice.remedies)

@@ -36,7 +36,7 @@ class Search {
   void take(std::size_t order, const RunResult& result) { cache_.take(order, result); }
 
   /// Continues a search that has ended, with that row as its choice.
-  void choose(std::size_t row);
+  void choose(RowIndex row);
   /// Before the end, its rows have the runs so far.
   const Advice& advice() { return cache_.advice(); }
   /// In a review: the advice when the user's settings had met each fault once. Empty until then.
@@ -52,14 +52,14 @@ class Search {
   bool run_own_settings();
   bool rank();
   bool repair();
-  bool examine(std::size_t row);
+  bool examine(RowIndex row);
   bool add_remedies();
   bool run_shown_faults();
 
-  std::vector<std::size_t> contenders();
-  std::vector<std::size_t> finalists();
+  std::vector<RowIndex> contenders();
+  std::vector<RowIndex> finalists();
   /// The rows that the answer describes in full.
-  std::vector<std::size_t> described();
+  std::vector<RowIndex> described();
   void finish();
 
   const batch::Prepared& prepared_;
@@ -69,7 +69,7 @@ class Search {
   /// The faults that reject most settings, those that the cost needs, and all that can be a risk.
   FaultList gate_, priced_, counted_;
   Stage stage_ = Stage::full_stop;
-  std::optional<std::size_t> chosen_;
+  std::optional<RowIndex> chosen_;
   /// The advice when the winner was chosen. Later runs favour the winner's faults, so they do not count for
   /// the cost.
   Advice ranked_;
