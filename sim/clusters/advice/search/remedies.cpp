@@ -10,6 +10,8 @@ namespace netsplit::advice {
 namespace {
 
 enum class Answer : std::uint8_t { waiting, no, yes };
+/// A search that is done may have found nothing.
+enum class Progress : std::uint8_t { needs_runs, done };
 
 /// The rows that may help, the preferred one first.
 std::vector<RowIndex> rivals_of(RunCache& cache, RowIndex row) {
@@ -117,7 +119,8 @@ Answer confirm(RunCache& cache, const Remedy& remedy, const Bound& bound) {
   return fails() ? Answer::no : Answer::yes;
 }
 
-bool find_remedy(RunCache& cache, RowIndex row, FaultIndex fault, const std::vector<RowIndex>& rivals) {
+/// Adds the first rival that new seeds confirm to Advice::remedies, if there is one.
+Progress find_remedy(RunCache& cache, RowIndex row, FaultIndex fault, const std::vector<RowIndex>& rivals) {
   const Ending harm = cache.row(row).cells[fault].ending();
   // Where chance decides, a run with few survivors is close to a full stop.
   const Ending good =
@@ -130,11 +133,13 @@ bool find_remedy(RunCache& cache, RowIndex row, FaultIndex fault, const std::vec
   for (const Bound& bound : bounds)
     for (const RowIndex rival : rivals) {
       const Remedy remedy{.of = row, .fault = fault, .by = rival};
-      const Answer answer = confirm(cache, remedy, bound);
-      if (answer == Answer::yes) cache.advice().remedies.push_back(remedy);
-      if (answer != Answer::no) return answer == Answer::yes;
+      switch (confirm(cache, remedy, bound)) {
+        case Answer::waiting: return Progress::needs_runs;
+        case Answer::yes: cache.advice().remedies.push_back(remedy); return Progress::done;
+        case Answer::no: break;
+      }
     }
-  return true;
+  return Progress::done;
 }
 
 }  // namespace
@@ -143,7 +148,7 @@ bool find_remedies(RunCache& cache, RowIndex row) {
   const std::vector<RowIndex> rivals = rivals_of(cache, row);
   bool is_done = true;
   for (const Risk& risk : risks_of(cache.advice(), row))
-    is_done = find_remedy(cache, row, risk.fault, rivals) && is_done;
+    if (find_remedy(cache, row, risk.fault, rivals) == Progress::needs_runs) is_done = false;
   return is_done;
 }
 
