@@ -17,7 +17,7 @@
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/clusters/advice/database/database.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -141,9 +141,11 @@ std::optional<MembersPlan> members_plan(const Arguments& arguments, const Termin
         say(has_file ? sentence::members_with_files : kNodesWithFiles, shown(arguments.words().front())));
   advice::ClusterRequest request =
       advice::cluster_request(typed_fields(arguments, config::Field::nodes, config::Field::lease));
-  for (const char* flag : {"--config", "--strategies", "--lease"})
-    if (arguments.has(flag) && arguments.has("--system") && advice::read_cluster(request).may_lose)
-      throw BadInput(flag, say(advice::kNotForDatabases), say(kReviewsDatabase));
+  for (const char* flag : {"--config", "--strategies", "--lease"}) {
+    if (!arguments.has(flag) || !arguments.has("--system")) continue;
+    const advice::Rules& rules = advice::subject_of(advice::read_cluster(request).system).rules();
+    if (!rules.has_membership) throw BadInput(flag, say(rules.refusal), say(kReviewsDatabase));
+  }
   const auto settings = configured(arguments, terminal);
   if (settings) request.add_discovery(*settings);
   advice::Cluster cluster = advice::read_cluster(request);
@@ -207,7 +209,7 @@ void revise_study(const Arguments& arguments, batch::Plan& plan) {
 
 std::string preface(const MembersPlan& members, const batch::Plan& plan, Language language) {
   const clusters::ModelledCluster& cluster = members.campaign.cluster.model;
-  if (members.campaign.cluster.may_lose) return "";
+  if (!advice::subject_of(members.campaign.cluster.system).rules().has_membership) return "";
   Rows head;
   const auto row = [&](const Text& label, std::string text) {
     head.push_back({std::string(label.in(language)), std::move(text)});

@@ -7,7 +7,7 @@
 #include <numeric>
 
 #include "sim/base/say.hpp"
-#include "sim/clusters/advice/database/database.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/scenario/shipped.hpp"
 
@@ -220,7 +220,10 @@ void read_expendable(const std::vector<std::string>& expendable, Cluster& cluste
 }  // namespace
 
 Cluster read_cluster(const ClusterRequest& request) {
-  check_database_fields(request);
+  const Subject& subject = subject_of(request.system);
+  for (const Field field : subject.rules().refused_fields)
+    if (request.has(field)) throw request.names.error(field, say(subject.rules().refusal));
+  subject.check_size(request);
   if (const auto sizes = requests_by_size(request); sizes.size() > 1) return read_cluster(sizes.front());
   if (!request.roles.empty() && !request.members.empty())
     throw request.names.error(Field::roles, say(kRolesHint));
@@ -232,19 +235,18 @@ Cluster read_cluster(const ClusterRequest& request) {
   Cluster cluster{std::move(*model)};
   if (request.members.empty()) cluster.model.assumed.clear();
   const std::string& address = answer->members.front().node;
-  if (address.starts_with("akka")) cluster.system = "akka";
+  cluster.system = request.system.empty() ? system_at(address) : request.system;
   if (const std::size_t from = address.find("://"), to = address.find('@');
       from < to && to != std::string::npos)
     cluster.name = address.substr(from + 3, to - from - 3);
   find_zones(request, cluster);
-  if (!request.system.empty()) cluster.system = request.system;
-  if (std::ranges::count(kDatabases, cluster.system) > 0) read_database(request, cluster);
+  subject.complete(request, cluster);
   // Kubernetes' default for maxSurge is 25 %, rounded up.
   cluster.surge = request.surge.value_or((cluster.size() + 3) / 4);
   read_restarts(request, cluster);
   // A StatefulSet has no surge.
   if (!request.surge && request.workload == Workload::stateful_set) cluster.surge = 0;
-  else if (!request.surge && !cluster.may_lose)
+  else if (!request.surge && subject.rules().takes(Field::surge))
     cluster.assumed.push_back(request.names.sentence(say(kUsualSurge, cluster.surge), Field::surge));
   if (request.lease_zone) cluster.lease_zone = zone_called(*request.lease_zone, cluster.zones);
   cluster.goal = request.goal;

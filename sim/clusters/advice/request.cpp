@@ -11,7 +11,6 @@
 #include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
-#include "sim/clusters/advice/database/database.hpp"
 #include "sim/clusters/config/discovery.hpp"
 
 namespace netsplit::advice {
@@ -249,17 +248,6 @@ std::vector<ClusterRequest> requests_by_size(const ClusterRequest& request) {
     if (size < most && one.zones.size() > size && one.zones.front().name.empty()) one.zones.resize(size);
   }
   return all;
-}
-
-std::string system_called(const std::string& name, const config::FieldNames& names) {
-  constexpr Text kSystemForm{"write postgres, repmgr, redis, pekko or akka",
-                             "escriba postgres, repmgr, redis, pekko o akka"};
-  std::string system = lower_case(name);
-  if (system == "postgresql" || system == "patroni") system = kPostgres;
-  if (system == "sentinel") system = kRedis;
-  if (std::ranges::count(kDatabases, system) == 0 && system != "pekko" && system != "akka")
-    throw names.error(Field::system, say(kSystemForm));
-  return system;
 }
 
 }  // namespace netsplit::advice

@@ -17,6 +17,8 @@ using TypedFields = std::vector<std::pair<Field, std::string>>;
 /// The fields up to this one change the scenarios of a study.
 inline constexpr Field kLastScenarioField = Field::arbiter_zones;
 
+inline constexpr std::size_t kMostArbiters = 9;
+
 struct SizeRange {
   std::size_t least = 0, most = 0;
 };

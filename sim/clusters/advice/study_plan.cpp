@@ -9,11 +9,11 @@
 
 #include "sim/base/say.hpp"
 #include "sim/batch/ranking.hpp"
-#include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/candidates.hpp"
 #include "sim/clusters/advice/goal_faults.hpp"
 #include "sim/clusters/advice/outcomes.hpp"
 #include "sim/clusters/advice/placements.hpp"
+#include "sim/clusters/advice/subject.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -37,7 +37,7 @@ constexpr Text kAllRolesCount{
     "Una estrategia cuenta a todos los miembros, salvo que nombre un rol: --strategies 'keep-majority(role=NAME)'"};
 constexpr Text kOfFile{"Members: {}.", "Miembros: {}."};
 
-/// "cluster#crash.oldest&nodes=9" has this in place of a file. The scenarios of Erlang have kErlang there.
+/// "cluster#crash.oldest&nodes=9" has this in place of a file. Rules::names_scenarios puts the system there.
 constexpr std::string_view kNoFile = "cluster";
 
 UserText cluster_title(const Cluster& cluster, const Study& study) {
@@ -87,31 +87,11 @@ Study describe_study(const Campaign& campaign) {
       clusters::find_split(campaign.splits, "long-pause") != nullptr && !cluster.goal.contains(Demand::pause);
   study.longest_pause = has_long_pause ? std::chrono::seconds{30} : cluster.longest_pause;
   study.assumed = cluster.assumed;
-  if (!cluster.may_lose && !cluster.lease_zone && cluster.zones.size() > 1)
+  if (rules_of(study).takes(Field::lease_zone) && !cluster.lease_zone && cluster.zones.size() > 1)
     study.assumed.push_back(campaign.request.names.sentence(say(kLeaseOutside), Field::lease_zone));
   if (!cluster.model.telling_roles().empty()) study.assumed.push_back(say(kAllRolesCount));
   for (const UserText& text : cluster.model.assumed) study.assumed.push_back(say(kOfFile, text));
   return study;
-}
-
-void add_scenarios(const Campaign& campaign, const std::string& folder, batch::Plan& plan) {
-  const ClusterRequest& request = campaign.request;
-  const bool is_erlang = request.system == kErlang;
-  for (const PlacedFault& placed : campaign.faults)
-    for (const TrialScenario& one : placed.trials) {
-      std::string path = fmt::format("{}#{}",
-                                     is_erlang                 ? kErlang
-                                     : request.members.empty() ? kNoFile
-                                                               : request.members,
-                                     one.name);
-      for (const auto& [field, value] : one.fields.empty() ? request.spelled() : one.fields)
-        if (field != Field::failover && (field != Field::system || !is_erlang))
-          path += fmt::format("&{}={}", key_of(field), value);
-      if (!folder.empty())
-        path = fmt::format("{}/{}{}.json", folder, one.name,
-                           one.fields.empty() ? "" : fmt::format(".of-{}", one.trial.size));
-      plan.scenarios.push_back({path, to_pretty_json(one.scenario) + "\n"});
-    }
 }
 
 /// A fixed split has one scenario, so it needs more seeds than a fault of the catalogue.
@@ -219,10 +199,23 @@ Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
   return campaign;
 }
 
-void add_former_plan(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
-  add_scenarios(campaign, options.folder, plan);
+void add_scenarios(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
+  const ClusterRequest& request = campaign.request;
+  const bool is_named = subject_of(request.system).rules().names_scenarios;
+  std::string_view source = request.members.empty() ? kNoFile : request.members;
+  if (is_named) source = request.system;
+  for (const PlacedFault& placed : campaign.faults)
+    for (const TrialScenario& one : placed.trials) {
+      std::string path = fmt::format("{}#{}", source, one.name);
+      for (const auto& [field, value] : one.fields.empty() ? request.spelled() : one.fields)
+        if (field != Field::failover && (field != Field::system || !is_named))
+          path += fmt::format("&{}={}", key_of(field), value);
+      if (!options.folder.empty())
+        path = fmt::format("{}/{}{}.json", options.folder, one.name,
+                           one.fields.empty() ? "" : fmt::format(".of-{}", one.trial.size));
+      plan.scenarios.push_back({path, to_pretty_json(one.scenario) + "\n"});
+    }
   if (!options.keeps_seeds) plan.seeds = {1, seeds_for(campaign)};
-  add_strategies(campaign.cluster, {"all"}, plan);
 }
 
 void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
@@ -232,8 +225,7 @@ void add_study(const Campaign& campaign, const StudyOptions& options, batch::Pla
   if (!campaign.splits.empty() &&
       plan.sets.size() + plan.axes.size() > (mentions(plan, kStrategyParameter) ? 1U : 0U))
     plan.sets.insert(plan.sets.begin(), "/settle=true");
-  add_scenarios(campaign, options.folder, plan);
-  if (!options.keeps_seeds) plan.seeds = {1, seeds_for(campaign)};
+  add_scenarios(campaign, options, plan);
   subject_of(study.system).add_axes(cluster, study, plan);
   if (plan.scenarios.size() == 1) return;
   for (const std::string& measure : measures_of(study)) plan.measures.push_back(measure);
@@ -272,8 +264,9 @@ std::optional<Json> named_scenario(const std::string& path, bool has_display_nam
   std::error_code none;
   if (hash == std::string::npos || hash == 0 || std::filesystem::exists(path, none)) return {};
   ClusterRequest request = cluster_request(typed);
-  if (!request.nodes) request.members = name.substr(0, hash);
-  else if (name.substr(0, hash) == kErlang) request.system = kErlang;
+  const std::string source = name.substr(0, hash);
+  if (!request.nodes) request.members = source;
+  else if (subject_of(source).rules().names_scenarios) request.system = source;
   name.erase(0, hash + 1);
   const std::string fault = name.substr(0, name.find('.'));
   Campaign campaign = campaign_for(request, read_cluster(request), {fault});

@@ -31,6 +31,9 @@ struct StudyOptions {
   bool keeps_seeds = false;
 };
 
+/// Adds the scenarios, and the seeds unless the user has chosen them.
+void add_scenarios(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
+
 /// Adds the scenarios and the study. Also adds strategies and timeouts, unless the plan sets them. A single
 /// scenario gets no study.
 void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
@@ -40,7 +43,8 @@ void add_study(const Campaign& campaign, const StudyOptions& options, batch::Pla
 void add_present_settings(const std::vector<std::string>& sets, const std::vector<std::string>& kept,
                           batch::Plan& plan);
 
-/// Adds the scenarios and strategies as version 0.1.0 did, so that its batches continue.
+/// Adds the scenarios and strategies as version 0.1.0 did, so that its batches continue. That version had
+/// only Akka and Pekko, so akka/ defines it.
 void add_former_plan(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
 
 /// Returns the scenario for "members.json#halves" or "cluster#crash.oldest&nodes=9". Nothing for any other

@@ -2,6 +2,7 @@
 // The system that a study gives advice on. The catalogue, the rule, the search and the reports know it only
 // through this interface.
 
+#include <algorithm>
 #include <functional>
 #include <memory>
 #include <span>
@@ -79,7 +80,7 @@ struct Terms {
   Text tested_settings{};
 };
 
-/// The parts of the rule that differ between systems.
+/// The parts of the rule and of a request that differ between systems.
 struct Rules {
   /// No setting is safe in a pause of any length. So the rule tests safe_pause() and excuses longer pauses,
   /// and the answer states the longest safe one.
@@ -99,6 +100,32 @@ struct Rules {
   std::string_view expects_no_stop{};
   /// The effects of a `do` step show within Subject::quiet_time(), so its run may end early.
   bool has_brief_commands = false;
+  /// The nodes are members that join, age and get downed. A study then has strategies, and may have a lease.
+  bool has_membership = false;
+  /// The names of its scenarios begin with the system, as in "erlang#pause", and have no field for it.
+  bool names_scenarios = false;
+  /// A request with one of these fields is refused with that message.
+  std::span<const Field> refused_fields{};
+  Text refusal{};
+
+  bool takes(Field field) const { return std::ranges::count(refused_fields, field) == 0; }
+};
+
+/// The refused fields of a system without arbiters and writes, and its message.
+inline constexpr Field kStorageFields[] = {Field::may_lose, Field::arbiter_zones};
+inline constexpr Text kNeedsDatabase{
+    "this flag applies only to a database. Add --system postgres or --system redis",
+    "esta opción solo vale para una base de datos. Añada --system postgres o --system redis"};
+
+/// The constant facts of a system. All that it refers to lives as long as the program.
+struct Profile {
+  const Terms& terms;
+  const Rules& rules;
+  /// The text of the shipped catalogue, and the node sets that its steps can name.
+  std::string_view catalogue;
+  std::span<const std::string_view> placeholders;
+  /// The plural for the processes that vote on a failover. Empty if the members do that.
+  Text arbiters{};
 };
 
 /// The keys to change, and the product that has them.
@@ -115,13 +142,20 @@ struct Advice;
 /// The functions that are not pure suit a system without strategies, rollouts and warnings.
 class Subject {
  public:
+  explicit Subject(const Profile& profile) : profile_(profile) {}
   virtual ~Subject() = default;
 
-  virtual const Terms& terms() const = 0;
-  virtual const Rules& rules() const = 0;
-  /// The text of the shipped catalogue, and the node sets that its steps can name.
-  virtual std::string_view catalogue() const = 0;
-  virtual std::span<const std::string_view> placeholders() const = 0;
+  const Terms& terms() const { return profile_.terms; }
+  const Rules& rules() const { return profile_.rules; }
+  std::string_view catalogue() const { return profile_.catalogue; }
+  std::span<const std::string_view> placeholders() const { return profile_.placeholders; }
+  const Text& arbiters() const { return profile_.arbiters; }
+
+  /// Throws BadInput if the system cannot have the request's number of members.
+  virtual void check_size(const ClusterRequest& request) const;
+  /// Adds the parts of a cluster that only this system has. Requires the zones. Throws BadInput.
+  virtual void complete(const ClusterRequest& request, Cluster& cluster) const;
+
   /// Empty if the fault cannot happen in this cluster.
   virtual std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const = 0;
   virtual HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
@@ -145,8 +179,6 @@ class Subject {
   virtual UserText ending(const Outcome& outcome, const Study& study) const = 0;
   /// The same as a clause: "the whole cluster stops". If it is not certain: "the whole cluster can stop".
   virtual UserText consequence(const Outcome& outcome, bool is_certain) const = 0;
-  /// The plural for the processes that vote on a failover. Empty if the members do that.
-  virtual Text arbiters(std::string_view system) const;
   /// Says what the cluster lacks, if no setting passes.
   virtual std::string needs(const Advice& advice, Language language) const;
   virtual std::vector<UserText> untested(const Advice& advice) const = 0;
@@ -179,9 +211,14 @@ class Subject {
   /// else. After the run, the result says by rival whether it has always decided alike.
   virtual std::shared_ptr<const std::vector<bool>> consult(Scenario& own, std::span<const Scenario> rivals,
                                                            std::uint64_t seed) const;
+
+ private:
+  Profile profile_;
 };
 
-/// `system` is as in Study.
+/// Returns Study::system for a member with this address, such as "akka://shop@10.0.0.1:2552".
+std::string system_at(std::string_view address);
+/// `system` is as in Study. Only systems.cpp compares it with the names of the systems.
 const Subject& subject_of(std::string_view system);
 inline const Rules& rules_of(const Study& study) { return subject_of(study.system).rules(); }
 inline const Terms& terms_of(const Study& study) { return subject_of(study.system).terms(); }

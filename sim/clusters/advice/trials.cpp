@@ -170,7 +170,7 @@ Fault fault_in(const CatalogueEntry& entry, const Cluster& cluster) {
   const auto title = [&](Language language) {
     std::string text = entry.fault.title.in(language);
     text = with_value(text, "{part}", (cluster.zones.size() > 1 ? kAZone : kAMinority).in(language));
-    text = with_value(text, "{arbiters}", subject_of(cluster.system).arbiters(cluster.system).in(language));
+    text = with_value(text, "{arbiters}", subject_of(cluster.system).arbiters().in(language));
     text = with_value(text, kLongestPausePlaceholder, duration_text(cluster.longest_pause, language));
     return with_value(text, kSafePausePlaceholder,
                       duration_text(safe_pause(cluster.longest_pause), language));

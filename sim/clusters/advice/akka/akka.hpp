@@ -9,11 +9,9 @@ namespace netsplit::advice {
 
 class Akka final : public Subject {
  public:
-  const Terms& terms() const override;
-  const Rules& rules() const override;
+  Akka();
+
   config::Parameters parameters(const Settings& settings) const override;
-  std::string_view catalogue() const override { return shipped_faults(); }
-  std::span<const std::string_view> placeholders() const override { return kNodePlaceholders; }
   std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override {
     return placements_of(entry, cluster);
   }
@@ -50,8 +48,6 @@ class Akka final : public Subject {
 /// The ending of a run with a singleton, whose clients reach all members. `left` of them were not downed.
 Ending akka_ending(const RunEnding& ending, std::size_t left, std::size_t members);
 
-/// Adds the axis of the strategies, unless the plan sets one, and expands "all" in it.
-void add_strategies(const Cluster& cluster, const std::vector<std::string>& unless_given, batch::Plan& plan);
 /// The values of stable-after that are worth a test, in seconds and ascending.
 std::vector<std::int64_t> stable_after_seconds(const Cluster& cluster);
 

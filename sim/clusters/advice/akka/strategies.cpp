@@ -10,6 +10,7 @@
 #include "sim/base/say.hpp"
 #include "sim/batch/ranking.hpp"
 #include "sim/clusters/advice/akka/akka.hpp"
+#include "sim/clusters/advice/study_plan.hpp"
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/protocols/split_brain/any_strategy.hpp"
@@ -114,13 +115,19 @@ void add_discoveries(const config::Parameters& own, const Study& study, std::vec
   add(other, false);
 }
 
-}  // namespace
-
+/// Adds the axis of the strategies, unless the plan sets one, and expands "all" in it.
 void add_strategies(const Cluster& cluster, const std::vector<std::string>& unless_given, batch::Plan& plan) {
   if (!mentions(plan, kStrategyParameter))
     plan.axes.push_back({std::string(kStrategyParameter), unless_given});
   for (batch::Axis& axis : plan.axes)
     if (axis.name == kStrategyParameter) axis.values = strategy_values(cluster, axis.values);
+}
+
+}  // namespace
+
+void add_former_plan(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
+  add_scenarios(campaign, options, plan);
+  add_strategies(campaign.cluster, {"all"}, plan);
 }
 
 /// These are estimates. Only the runs decide.

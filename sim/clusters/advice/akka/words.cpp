@@ -134,7 +134,10 @@ constexpr Rules kAkkaRules{.has_pause_limit = true,
                            .excuses_defaults = true,
                            .has_one_timeout = true,
                            .has_endless_faults = true,
-                           .expects_no_stop = R"(/expect/-={"finally":"not nobody-serves"})"};
+                           .expects_no_stop = R"(/expect/-={"finally":"not nobody-serves"})",
+                           .has_membership = true,
+                           .refused_fields = kStorageFields,
+                           .refusal = kNeedsDatabase};
 
 bool has_default_strategy(const Advice& advice) {
   return std::ranges::any_of(advice.rows, [&](const Assessment& row) {
@@ -166,8 +169,7 @@ config::Settings as_file(const Candidate& candidate, const Study& study) {
 
 }  // namespace
 
-const Terms& Akka::terms() const { return kAkkaTerms; }
-const Rules& Akka::rules() const { return kAkkaRules; }
+Akka::Akka() : Subject({kAkkaTerms, kAkkaRules, shipped_faults(), kNodePlaceholders}) {}
 config::Parameters Akka::parameters(const Settings& settings) const { return parameters_of(settings); }
 
 config::Parameters parameters_of(const Settings& settings) {

@@ -6,11 +6,16 @@
 
 namespace netsplit::advice {
 
+/// The node sets that steps can name, in the order of Placement::texts.
+inline constexpr std::string_view kHostPlaceholders[] = {"{hit}",  "{rest}",     "{server}",   "{agent}",
+                                                         "{next}", "{replicas}", "{arbiters}", "{majority}"};
+
 class Database final : public Subject {
  public:
   // hosts.cpp
-  std::string_view catalogue() const override { return shipped_database_faults(); }
-  std::span<const std::string_view> placeholders() const override;
+  void check_size(const ClusterRequest& request) const override;
+  /// Adds the arbiters and the accepted loss.
+  void complete(const ClusterRequest& request, Cluster& cluster) const override;
   std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override;
   HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
                          const Placement& placement) const override;
@@ -29,11 +34,10 @@ class Database final : public Subject {
                                   const Study& study) const override;
 
   // results.cpp
-  const Terms& terms() const override;
-  const Rules& rules() const override;
+  /// `arbiter_noun` is as Profile::arbiters.
+  explicit Database(const Text& arbiter_noun);
   UserText ending(const Outcome& outcome, const Study& study) const override;
   UserText consequence(const Outcome& outcome, bool is_certain) const override;
-  Text arbiters(std::string_view system) const override;
   std::string needs(const Advice& advice, Language language) const override;
   std::vector<UserText> untested(const Advice& advice) const override;
   std::vector<std::string> measures(const Study& study) const override;
@@ -41,18 +45,12 @@ class Database final : public Subject {
   Duration quiet_time(const Blueprint& blueprint) const override;
 };
 
-inline constexpr Text kNotForDatabases{"this flag does not apply to a database",
-                                       "esta opción no vale para una base de datos"};
 /// Such an outage has lasted about as long as the faults of the catalogue.
 inline constexpr Duration kLongestOutage = std::chrono::seconds{95};
-inline constexpr std::size_t kMostServers = 9, kMostArbiters = 9;
+inline constexpr std::size_t kMostServers = 9;
 /// The param with the protocol of the agents.
 inline constexpr const char* kManagerParam = "manager";
 
-/// Throws BadInput for a field that does not suit the system.
-void check_database_fields(const ClusterRequest& request);
-/// Adds the arbiters and the accepted loss. Requires the zones. Throws BadInput.
-void read_database(const ClusterRequest& request, Cluster& cluster);
 /// Deals so many arbiters out to the zones in turn.
 std::vector<std::string> arbiter_zones_for(const Cluster& cluster, std::size_t arbiters);
 /// Gives the daemons of repmgr their zone as their location.

@@ -15,15 +15,10 @@
 namespace netsplit::advice {
 namespace {
 
-constexpr std::string_view kHostPlaceholders[] = {"{hit}",  "{rest}",     "{server}",   "{agent}",
-                                                  "{next}", "{replicas}", "{arbiters}", "{majority}"};
 constexpr NodeId kPrimaryHost{0};
 
-constexpr Text kNeedsDatabase{
-    "this flag applies only to a database. Add --system postgres or --system redis",
-    "esta opción solo vale para una base de datos. Añada --system postgres o --system redis"},
-    kServerCount{"give the number of database servers, from 2 to {}",
-                 "indique el número de servidores de la base de datos, de 2 a {}"},
+constexpr Text kServerCount{"give the number of database servers, from 2 to {}",
+                            "indique el número de servidores de la base de datos, de 2 a {}"},
     kArbiterHosts{"Arbiters: {0}, of which {1} {1:shares|share} a host with a server",
                   "Árbitros: {0}, de los que {1} {1:comparte|comparten} máquina con un servidor"},
     kOwnSite{"The zone {} has no server, and fails independently of the others.",
@@ -155,20 +150,13 @@ Json arbiter_stack(const CatalogueEntry& entry, const Cluster& cluster, const Pl
 
 }  // namespace
 
-void check_database_fields(const ClusterRequest& request) {
-  const bool is_database = std::ranges::count(kDatabases, request.system) > 0;
-  for (const Field field : {Field::may_lose, Field::arbiter_zones})
-    if (!is_database && request.has(field)) throw request.names.error(field, say(kNeedsDatabase));
-  if (!is_database) return;
-  for (const Field field : {Field::zone, Field::surge, Field::lease_zone, Field::discovery, Field::seed_nodes,
-                            Field::workload, Field::min_ready, Field::roles, Field::expendable})
-    if (request.has(field)) throw request.names.error(field, say(kNotForDatabases));
+void Database::check_size(const ClusterRequest& request) const {
   if (const auto [least, most] = request.nodes.value_or(SizeRange{});
       least < 2 || least < most || most > kMostServers)
     throw request.names.error(Field::nodes, say(kServerCount, kMostServers));
 }
 
-void read_database(const ClusterRequest& request, Cluster& cluster) {
+void Database::complete(const ClusterRequest& request, Cluster& cluster) const {
   cluster.may_lose = request.may_lose.value_or(Duration{0});
   cluster.name = cluster.system == kRedis ? "Redis" : "PostgreSQL";
   if (request.zones.empty()) cluster.zones.front().name = "1";
@@ -210,8 +198,6 @@ Settings locations_in(const Cluster& cluster) {
     settings[arbiter_name(a, cluster) + "/repmgr.location"] = site_name(cluster.arbiters[a].host, cluster);
   return settings;
 }
-
-std::span<const std::string_view> Database::placeholders() const { return kHostPlaceholders; }
 
 std::vector<Placement> Database::placements(const CatalogueEntry& entry, const Cluster& cluster) const {
   if (cluster.size() < entry.least_members || entry.fault.kind >= FaultKind::rollout) return {};

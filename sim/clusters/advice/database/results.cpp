@@ -105,9 +105,16 @@ constexpr Terms kDatabaseTerms{
          "Tras una caída del primario, ningún otro servidor confirmó escrituras. Si sus plazos superan los fallos probados, un fallo más largo aún puede causar un relevo y perder escrituras. "},
     .tested_settings = {"the tested timers", "los plazos probados"}};
 
+constexpr Text kNotForDatabases{"this flag does not apply to a database",
+                                "esta opción no vale para una base de datos"};
+constexpr Field kMembershipFields[] = {Field::zone,      Field::surge,      Field::lease_zone,
+                                       Field::discovery, Field::seed_nodes, Field::workload,
+                                       Field::min_ready, Field::roles,      Field::expendable};
+
 /// Neither a long pause nor the defaults excuse a lost write. The failover depends on the phases of two
 /// loops.
-constexpr Rules kDatabaseRules{.has_brief_commands = true};
+constexpr Rules kDatabaseRules{
+    .has_brief_commands = true, .refused_fields = kMembershipFields, .refusal = kNotForDatabases};
 
 constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prevents all loss. ",
                             "Redis replica de forma asíncrona, así que ningún ajuste evita toda pérdida. "},
@@ -129,8 +136,8 @@ constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prev
 
 }  // namespace
 
-const Terms& Database::terms() const { return kDatabaseTerms; }
-const Rules& Database::rules() const { return kDatabaseRules; }
+Database::Database(const Text& arbiter_noun)
+    : Subject({kDatabaseTerms, kDatabaseRules, shipped_database_faults(), kHostPlaceholders, arbiter_noun}) {}
 
 Duration Database::quiet_time(const Blueprint& blueprint) const {
   // A sentinel ignores failures for so long after a pause.
@@ -213,11 +220,6 @@ UserText Database::consequence(const Outcome& outcome, bool is_certain) const {
   return say(clause, Wording::at_most(outcome.outage), Wording::at_most(outcome.lost), is_certain);
 }
 
-Text Database::arbiters(std::string_view system) const {
-  if (system == kRedis) return {"sentinels", "centinelas"};
-  return system == kRepmgr ? Text{"witnesses", "testigos"} : Text{"etcd members", "miembros de etcd"};
-}
-
 std::string Database::needs(const Advice& advice, Language language) const {
   const Study& study = advice.study;
   const Assessment& focus = advice.rows[advice.focus];
@@ -229,9 +231,9 @@ std::string Database::needs(const Advice& advice, Language language) const {
     return 2 * std::ranges::count(study.arbiters, zone) >= std::ssize(study.arbiters);
   };
   if (focus.single_point && study.zones.size() > 1 && std::ranges::any_of(study.arbiters, decides_alone))
-    text = format(language, kThirdSite, arbiters(study.system), names.of(Field::arbiter_zones));
+    text = format(language, kThirdSite, arbiters(), names.of(Field::arbiter_zones));
   else if (focus.single_point && !study.arbiters.empty() && study.arbiters.size() < 3)
-    text = format(language, kThirdMachine, arbiters(study.system),
+    text = format(language, kThirdMachine, arbiters(),
                   names.with_value(Field::arbiter_zones,
                                    fmt::format("{0},{0},{0}", printable(study.arbiters.front()))));
   if (!focus.unsafe || !focus.lost) return text;

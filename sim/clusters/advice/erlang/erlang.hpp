@@ -6,11 +6,12 @@
 
 namespace netsplit::advice {
 
+/// The node sets that steps can name, in the order of Placement::texts.
+inline constexpr std::string_view kMeshPlaceholders[] = {"{hit}", "{next}"};
+
 class Erlang final : public Subject {
  public:
   // mesh.cpp
-  std::string_view catalogue() const override { return shipped_erlang_faults(); }
-  std::span<const std::string_view> placeholders() const override;
   std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override;
   HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
                          const Placement& placement) const override;
@@ -21,8 +22,7 @@ class Erlang final : public Subject {
   Duration quiet_time(const Blueprint&) const override { return Duration{0}; }
 
   // kernel_keys.cpp
-  const Terms& terms() const override;
-  const Rules& rules() const override;
+  Erlang();
   UserText ending(const Outcome& outcome, const Study& study) const override;
   UserText consequence(const Outcome& outcome, bool is_certain) const override;
   std::vector<UserText> untested(const Advice& advice) const override;

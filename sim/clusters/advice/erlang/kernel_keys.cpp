@@ -65,12 +65,16 @@ constexpr Terms kErlangTerms{
     .timeout = "",
     .settings_key = "lines"};
 
-constexpr Rules kErlangRules{.excuses_defaults = true, .has_endless_faults = true, .has_resolver = false};
+constexpr Rules kErlangRules{.excuses_defaults = true,
+                             .has_endless_faults = true,
+                             .has_resolver = false,
+                             .names_scenarios = true,
+                             .refused_fields = kStorageFields,
+                             .refusal = kNeedsDatabase};
 
 }  // namespace
 
-const Terms& Erlang::terms() const { return kErlangTerms; }
-const Rules& Erlang::rules() const { return kErlangRules; }
+Erlang::Erlang() : Subject({kErlangTerms, kErlangRules, shipped_erlang_faults(), kMeshPlaceholders}) {}
 
 UserText Erlang::ending(const Outcome& outcome, const Study&) const {
   if (outcome.left < outcome.members) return say(outcome.failover ? kCrashNoticed : kCrashUnnoticed);

@@ -7,7 +7,6 @@
 namespace netsplit::advice {
 namespace {
 
-constexpr std::string_view kMeshPlaceholders[] = {"{hit}", "{next}"};
 constexpr const char *kLostConnections = "count(nodedown)", *kExpulsions = "count(expel)",
                      *kLastLoss = "last(nodedown)", *kLastConnection = "last(nodeup)",
                      *kMeshFaultBegan = "began(fault)", *kMeshFaultEnded = "ended(fault)";
@@ -27,8 +26,6 @@ Duty duty_in(const Fault& fault, bool is_plain, bool ends) {
 }
 
 }  // namespace
-
-std::span<const std::string_view> Erlang::placeholders() const { return kMeshPlaceholders; }
 
 /// All nodes are alike, so the fault always hits the first one.
 std::vector<Placement> Erlang::placements(const CatalogueEntry&, const Cluster& cluster) const {

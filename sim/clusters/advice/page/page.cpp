@@ -57,18 +57,18 @@ std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& 
   const auto add = [&](Field field, const Text& label, const std::string& value, bool is_assumed = false,
                        const Text& assumption = {}) {
     const UserText phrase =
-        say(assumption, value, subject_of(study.system).arbiters(study.system), study.arbiters.size());
+        say(assumption, value, subject_of(study.system).arbiters(), study.arbiters.size());
     fields.push_back({words(label), value, is_assumed ? study.names.noted(phrase, field).in(language) : "",
                       key_of(field)});
   };
-  const bool has_resolver = rules_of(study).has_resolver;
+  const Rules& rules = rules_of(study);
   const std::size_t least = std::ranges::min(study.trials, {}, &Trial::size).size;
   add(Field::nodes, {"Members", "Miembros"},
       (least > 0 ? fmt::format("{}–", least) : "") + fmt::to_string(study.members()));
-  if (has_resolver)
+  if (rules.has_resolver)
     add(Field::zones, {"Zones", "Zonas"}, fmt::to_string(study.zones.size()), study.zones.size() == 1,
         {"one zone", "una zona"});
-  if (study.may_lose) {
+  if (rules.takes(Field::arbiter_zones))
     add(Field::arbiter_zones, {"Arbiters in zones", "Árbitros en las zonas"},
         study.arbiters.empty() ? words(Text{"none", "ninguno"})
                                : fmt::to_string(fmt::join(study.arbiters, ",")),
@@ -76,13 +76,14 @@ std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& 
         study.arbiters.empty()
             ? Text{"no witness", "sin testigo"}
             : Text{"{2} {1} on the servers' hosts", "{2} {1} en las máquinas de los servidores"});
-    add(Field::may_lose, {"May lose", "Pérdida admisible"}, duration_text(*study.may_lose, language),
-        study.may_lose == Duration{0}, {"no write may be lost", "no puede perderse ninguna escritura"});
-  } else if (has_resolver) {
+  if (rules.takes(Field::may_lose))
+    add(Field::may_lose, {"May lose", "Pérdida admisible"},
+        duration_text(study.may_lose.value_or(Duration{0}), language), study.may_lose == Duration{0},
+        {"no write may be lost", "no puede perderse ninguna escritura"});
+  if (rules.has_membership)
     add(Field::lease, {"Lease", "Concesión"}, words(study.has_lease ? Text{"yes", "sí"} : Text{"none", "no"}),
         !study.has_lease, {"no lease service", "sin servicio de concesiones"});
-  }
-  if (rules_of(study).has_pause_limit || !has_resolver || study.goal.contains(Demand::pause))
+  if (rules.has_pause_limit || !rules.has_resolver || study.goal.contains(Demand::pause))
     add(Field::longest_pause, {"Longest pause", "Pausa más larga"},
         duration_text(study.longest_pause, language), !study.goal.contains(Demand::pause),
         {"pauses of up to {}", "pausas de hasta {}"});
