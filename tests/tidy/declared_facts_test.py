@@ -43,6 +43,21 @@ SINGLE_VERBS = {
     ("gui/model/catalogue/thumbnail.cpp", "Move"),
 }
 
+# The advice and the review. Only a system's own files, and the two that choose one, may tell the systems apart.
+STUDIES = tuple(f"sim/clusters/{folder}/" for folder in ("advice", "review", "inquiry"))
+OF_ONE_SYSTEM = re.compile(r"/(akka|database|erlang)(/|_review\.cpp)|/advice/systems\.cpp|/review/reviewed_system\.[ch]pp")
+SYSTEM_TEST = re.compile(
+    r"\bis_(?:database|erlang)\b|\bFamily::|\bFinding::(?:erlang|rabbitmq)\b|\breviewed_(?:akka|database|erlang)\b"
+    r"|\bk(?:Erlang|Databases|Postgres|Repmgr|Redis)\b(?! =|\[\] =)|\bsystem\s*(?:[=!]=|\.starts_with)|[=!]=\s*[\w.]*\bsystem\b"
+    r"|(?:!|if \(|&& |\|\| )[\w.]*\bmay_lose\b(?![.\w])|\bmay_lose(?:\.has_value| \?| &&| \|\|)"
+    r'|#include "sim/clusters/advice/(?:akka|database|erlang)/'
+)
+OTHER_SYSTEM_TESTS = {
+    "sim/clusters/advice/study.hpp": ["kPostgres", "kRepmgr", "kRedis"],  # the definition of kDatabases
+    "sim/clusters/advice/study.cpp": ["if (study.may_lose"],  # stores the value if there is one
+    "sim/clusters/advice/request.cpp": ["if (may_lose"],  # spells it if there is one
+}
+
 TOKEN = re.compile(r"""//.*|#include.*|R"(\w*)\((?s:.*?)\)\1"|'(?:[^'\\]|\\.)'|"((?:[^"\\\n]|\\.)*)\"""")
 ENGLISH = r"(?:(?:\.|->)en\b|\.in\(Language::english\))"
 COMPARISON = re.compile(
@@ -72,6 +87,10 @@ def english_comparisons(text):
     return sum(1 for statement in TOKEN.sub("", text).split(";") if COMPARISON.search(statement))
 
 
+def system_tests(text):
+    return SYSTEM_TEST.findall(re.sub(r"//.*", "", text))
+
+
 class Sources(unittest.TestCase):
     maxDiff = None
 
@@ -98,6 +117,16 @@ class Sources(unittest.TestCase):
         for code in ("a.en == b;", "x != y->en;", 'text.en.starts_with("a");', 'a.in(Language::english) == "b";'):
             self.assertEqual(english_comparisons(code), 1, code)
         self.assertEqual(english_comparisons("a.en = b.en; a.end == b; n == a.en.size(); // a.en == b.en"), 0)
+
+    def test_shared_code_of_a_study_asks_for_no_system(self):
+        shared = [path for path in SOURCES if path.startswith(STUDIES) and not OF_ONE_SYSTEM.search(path)]
+        found = {path: tests for path in shared if (tests := system_tests(SOURCES[path]))}
+        self.assertEqual(found, OTHER_SYSTEM_TESTS, "add a fact to advice::Rules, or a function to Subject or ReviewedSystem")
+
+    def test_the_rule_about_systems_finds_its_faults(self):
+        for code in ("p.is_erlang()", 'study.system == "redis"', "kErlang", "!cluster.may_lose", "s.may_lose ? a : b"):
+            self.assertEqual(len(system_tests(code)), 1, code)
+        self.assertEqual(system_tests("subject_of(study.system).rules().takes(Field::may_lose); // is_erlang"), [])
 
     def test_small_jobs_have_one_place(self):
         for pattern, homes in {

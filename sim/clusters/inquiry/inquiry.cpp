@@ -3,14 +3,10 @@
 #include <algorithm>
 
 #include "sim/base/invariant.hpp"
-#include "sim/base/say.hpp"
 #include "sim/clusters/incident/page/page.hpp"
 
 namespace netsplit::inquiry {
 namespace {
-
-constexpr Text kOnlyForAkka{"this flag applies only to Akka and Pekko",
-                            "esta opción solo vale para Akka y Pekko"};
 
 /// Unwinds a job that its front end has cancelled.
 struct Cancelled : std::exception {};
@@ -20,13 +16,6 @@ review::ReviewOptions options_for(const Means& means, bool is_exhaustive) {
     if (!go_on(runs)) throw Cancelled{};
   };
   return {means.jobs, means.on_threads, progress, is_exhaustive};
-}
-
-void check_fields(const config::Product& product, const advice::ClusterRequest& request) {
-  for (const Field field :
-       {Field::failover, Field::longest_cut, Field::discovery, Field::seed_nodes, Field::expendable})
-    if (product.is_erlang() && request.has(field)) throw request.names.error(field, say(kOnlyForAkka));
-  if (product.is_database() && request.has_lease) throw request.names.error(Field::lease, say(kOnlyForAkka));
 }
 
 template <class Page>
@@ -91,7 +80,6 @@ void Inquiry::begin_comparison(const LoadedPrograms& programs) {
 void Inquiry::begin_review(const LoadedPrograms& programs) {
   const config::Settings& settings = input_.settings.value();
   config::require_supported(settings);
-  check_fields(settings.product, request_.cluster);
   pending_ = review::begin_review(settings, request_.cluster, programs, registry_, options_);
 }
 

@@ -11,7 +11,7 @@
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/config/system_keys.hpp"
-#include "sim/clusters/review/examination.hpp"
+#include "sim/clusters/review/reviewed_system.hpp"
 #include "sim/clusters/review/short_hunt.hpp"
 
 namespace netsplit::review {
@@ -31,6 +31,10 @@ constexpr Text kPauseDoubles{"A pause of the oldest member can give two singleto
                              "Una pausa del miembro más antiguo puede dar dos instancias si supera los {}."};
 constexpr Text kSafePause{"Pauses last up to {}, and one of {} must not give two singletons",
                           "Las pausas duran hasta {}, y una de {} no debe dar dos instancias"};
+
+constexpr Text kNeedsUpgrade{
+    "{} does not include the resolver, so the change below needs version {} or later.",
+    "{} no incluye el resolutor, así que el cambio de abajo necesita la versión {} o una posterior."};
 
 /// Returns the changes to try, the smallest first.
 std::vector<Parameters> alternatives_to(const Parameters& own, Parameters defaults,
@@ -232,6 +236,57 @@ class AkkaReviewer {
   Parameters defaults_{"keep-majority"};
 };
 
+/// Puts neighbouring keys with the same path into a block, so that the lines fit a terminal.
+std::vector<std::string> in_blocks(const std::vector<std::string>& flat) {
+  std::vector<std::string> lines;
+  std::string open;
+  for (const std::string& line : flat) {
+    if (line.starts_with('#')) {
+      lines.insert(lines.begin(), line);
+      continue;
+    }
+    const std::size_t value = line.find(" = ") + 2;
+    if (open.empty() || !line.starts_with(open + ".")) {
+      if (!open.empty()) lines.emplace_back("}");
+      open = line.substr(0, line.rfind('.', value));
+      lines.push_back(open + " {");
+    }
+    const std::string key = "  " + line.substr(open.size() + 1, value - open.size() - 1);
+    if (key.size() + line.size() - value + 2 <= kPageWidth) lines.push_back(key + line.substr(value));
+    else lines.insert(lines.end(), {key, "   " + line.substr(value)});
+  }
+  if (!open.empty()) lines.emplace_back("}");
+  return lines;
+}
+
+class ReviewedAkka final : public ReviewedSystem {
+ public:
+  PendingReview begin(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
+                      const ReviewOptions& options) const override {
+    const auto reviewer = std::make_shared<AkkaReviewer>(std::move(settings), campaign, registry, options);
+    const std::shared_ptr<advice::Search> search(reviewer, &reviewer->begin());
+    return {search, [reviewer, search] { return reviewer->run(*search); }};
+  }
+
+  std::vector<std::string> lines(const config::Parameters& to, const config::Settings& from) const override {
+    std::vector<std::string> all;
+    for (const config::Change& change : config::changes_to(to, from)) all.push_back(change.line(from.root));
+    return all;
+  }
+
+  std::vector<std::string> shown_lines(const config::Parameters& to,
+                                       const config::Settings& from) const override {
+    return in_blocks(lines(to, from));
+  }
+
+  void amend(const Review& review, advice::Page& page) const override {
+    const config::Product& product = review.settings.product;
+    if (review.fix && !product.has_resolver() && !review.settings.parameters.has_resolver())
+      page.leads.push_back(format(page.language, kNeedsUpgrade, product.name(),
+                                  product.family == config::Family::akka ? "2.6.6" : "1.4"));
+  }
+};
+
 }  // namespace
 
 Parameters parameters_in(const advice::Cluster& cluster, const config::FieldNames& names,
@@ -257,11 +312,9 @@ Parameters parameters_in(const advice::Cluster& cluster, const config::FieldName
   return parameters;
 }
 
-PendingReview begin_akka_review(config::Settings settings, const advice::Campaign& campaign,
-                                const Registry& registry, const ReviewOptions& options) {
-  const auto reviewer = std::make_shared<AkkaReviewer>(std::move(settings), campaign, registry, options);
-  const std::shared_ptr<advice::Search> search(reviewer, &reviewer->begin());
-  return {search, [reviewer, search] { return reviewer->run(*search); }};
+const ReviewedSystem& reviewed_akka() {
+  static const ReviewedAkka system;
+  return system;
 }
 
 }  // namespace netsplit::review

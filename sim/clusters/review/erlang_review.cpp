@@ -4,7 +4,8 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/clusters/review/examination.hpp"
+#include "sim/clusters/advice/page/fix.hpp"
+#include "sim/clusters/review/reviewed_system.hpp"
 
 namespace netsplit::review {
 namespace {
@@ -22,6 +23,13 @@ constexpr Text kWithoutLibcluster{
 constexpr Text kIdleMesh{
     "All nodes have these settings. They are connected to each other, and send only ticks.",
     "Todos los nodos tienen estos ajustes. Están conectados entre sí y solo envían ticks."};
+constexpr Text kRabbitVerdict{
+    "netsplit does not model how RabbitMQ handles partitions. This review covers only Erlang's connections.",
+    "netsplit no modela cómo trata RabbitMQ las particiones. Esta revisión solo cubre las conexiones de Erlang."};
+constexpr Text kChangeKernelKey{
+    "Change {}, with the steps below. As a flag of the VM, the key reads",
+    "Cambie {}, con los pasos de abajo. Como opción de la VM, la clave se escribe así"},
+    kRemoveFrom{"Remove this key from {}", "Quite esta clave de {}"};
 constexpr Text kBriefFaults{"Pauses and brief cuts last up to {}",
                             "Las pausas y los cortes breves duran hasta {}"};
 
@@ -45,20 +53,71 @@ Review erlang_concluded(Review review, const std::shared_ptr<Examination>& exami
   return review;
 }
 
+class ReviewedErlang final : public ReviewedSystem {
+ public:
+  void check_fields(const advice::ClusterRequest& request) const override {
+    using config::Field;
+    for (const Field field :
+         {Field::failover, Field::longest_cut, Field::discovery, Field::seed_nodes, Field::expendable})
+      if (request.has(field)) throw request.names.error(field, say(kOnlyForAkka));
+  }
+
+  /// Only the number of nodes and the longest pause count.
+  advice::Cluster fit_cluster(config::Settings&, advice::ClusterRequest& request) const override {
+    const std::size_t nodes = advice::read_cluster(request).size();
+    request = advice::ClusterRequest{.names = request.names,
+                                     .nodes = advice::SizeRange{nodes, nodes},
+                                     .system = std::string(advice::kErlang),
+                                     .goal = request.goal};
+    return advice::read_cluster(request);
+  }
+
+  PendingReview begin(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
+                      const ReviewOptions& options) const override {
+    const auto examination =
+        std::make_shared<Examination>(Examination{prepare_review(settings.parameters, campaign, registry)});
+    advice::Study study = study_in(examination->prepared, campaign.request.names);
+    study.title = say(kErlangNodes, study.members());
+    const auto search = std::make_shared<advice::Search>(
+        study, examination->prepared, registry, advice::SearchOptions{.purpose = advice::Purpose::review});
+    return {search, [settings = std::move(settings), examination, search, &options] {
+              finish_search(*search, options);
+              return erlang_concluded({settings}, examination, *search);
+            }};
+  }
+
+  std::vector<std::string> lines(const config::Parameters& to, const config::Settings& from) const override {
+    std::vector<std::string> all;
+    for (const config::Change& change : config::changes_to(to, from)) all.push_back(change.text());
+    return all;
+  }
+
+  std::vector<std::string> shown_lines(const config::Parameters& to,
+                                       const config::Settings& from) const override {
+    std::vector<std::string> all;
+    for (const config::Change& change : config::changes_to(to, from)) all.push_back(change.flag());
+    return all;
+  }
+
+  std::optional<advice::Page::Fix> fix_of_one_key(const config::Change& change, const std::string& place,
+                                                  const config::Procedure& steps,
+                                                  Language language) const override {
+    if (change.removes_key)
+      return advice::fix_with(format(language, kRemoveFrom, place), {change.key}, steps, language);
+    if (steps.rollout != config::Rollout::live) return {};
+    return advice::fix_with(format(language, kChangeKernelKey, place), {change.flag()}, steps, language);
+  }
+
+  void amend(const Review& review, advice::Page& page) const override {
+    if (review.finding == Finding::rabbitmq) page.verdict = {{format(page.language, kRabbitVerdict)}};
+  }
+};
+
 }  // namespace
 
-PendingReview begin_erlang_review(config::Settings settings, const advice::Campaign& campaign,
-                                  const Registry& registry, const ReviewOptions& options) {
-  const auto examination =
-      std::make_shared<Examination>(Examination{prepare_review(settings.parameters, campaign, registry)});
-  advice::Study study = study_in(examination->prepared, campaign.request.names);
-  study.title = say(kErlangNodes, study.members());
-  const auto search = std::make_shared<advice::Search>(
-      study, examination->prepared, registry, advice::SearchOptions{.purpose = advice::Purpose::review});
-  return {search, [settings = std::move(settings), examination, search, &options] {
-            finish_search(*search, options);
-            return erlang_concluded({settings}, examination, *search);
-          }};
+const ReviewedSystem& reviewed_erlang() {
+  static const ReviewedErlang system;
+  return system;
 }
 
 }  // namespace netsplit::review

@@ -2,16 +2,24 @@
 
 #include <algorithm>
 
+#include "sim/base/say.hpp"
 #include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/search/processes.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
-#include "sim/clusters/review/layout.hpp"
+#include "sim/clusters/review/reviewed_system.hpp"
 
 namespace netsplit::review {
 namespace {
 
 constexpr Text kWarnedOf{"Warning: {}.", "Aviso: {}."};
+constexpr Text kNamedCentre{"This review covers only the data centre {0}, with {1} members. ",
+                            "Esta revisión solo abarca el centro de datos {0}, con {1} miembros. "},
+    kAnyCentre{
+        "This review covers only one data centre, and takes all {0} members and their zones to be in it. ",
+        "Esta revisión solo abarca un centro de datos, y supone que los {0} miembros y sus zonas están en él. "},
+    kOwnPartitions{"{}Each data centre resolves its own partitions. ",
+                   "{}Cada centro resuelve sus propias particiones. "};
 
 template <class Say>
 UserText in_both(const advice::Advice& advice, Say say_with) {
@@ -58,6 +66,21 @@ bool run_on_threads(advice::Search& search, const ReviewOptions& options, std::u
     for (std::size_t o = 0; o < orders.size(); ++o) search.take(o, results[o]);
   }
   return true;
+}
+
+/// Leaves out the zones of other data centres, and returns a sentence that says what is left. Empty for a
+/// cluster with one data centre. Throws BadInput.
+UserText keep_one_centre(const config::Settings& settings, advice::ClusterRequest& request) {
+  if (!settings.data_centre) return {};
+  const advice::Cluster cluster = advice::read_cluster(request);
+  const auto zone = std::ranges::find(cluster.zones, *settings.data_centre, &advice::Zone::name);
+  // These fields name members or zones that may be in another data centre.
+  const bool is_plain = request.members.empty() && request.roles.empty() && !request.lease_zone;
+  if (zone == cluster.zones.end() || zone->members.size() < 2 || !is_plain)
+    return say(kOwnPartitions, say(kAnyCentre, cluster.size()));
+  request.zones.clear();
+  request.nodes = {zone->members.size(), zone->members.size()};
+  return say(kOwnPartitions, say(kNamedCentre, shown(zone->name), zone->members.size()));
 }
 
 /// A review that has left out a deciding key gives no pass.
@@ -133,26 +156,14 @@ void describe_runs(const Examination& examination, Review& review) {
 PendingReview begin_review(config::Settings settings, advice::ClusterRequest request,
                            const LoadedPrograms& programs, const Registry& registry,
                            const ReviewOptions& options) {
-  const config::Product product = settings.product;
-  const bool has_arbiter_zones = !request.arbiter_zones.empty();
+  const ReviewedSystem& system = system_of(settings.product);
+  system.check_fields(request);
   request.add_discovery(settings);
-  if (product.is_database()) {
-    request.system = advice::system_called(config::Product{product.family}.name());
-    take_counts(settings, request);
-  }
-  if (product.is_erlang()) request = mesh_of(request);
   const UserText scope = keep_one_centre(settings, request);
-  advice::Cluster cluster = advice::read_cluster(request);
+  advice::Cluster cluster = system.fit_cluster(settings, request);
   cluster.programs = programs;
-  if (product.is_database()) {
-    cluster.product = product.name();
-    cluster.are_arbiters_assumed = !has_arbiter_zones;
-  }
-  const auto begin = product.is_database() ? begin_database_review
-                     : product.is_erlang() ? begin_erlang_review
-                                           : begin_akka_review;
   const PendingReview pending =
-      begin(std::move(settings), advice::campaign_for(request, cluster, {}), registry, options);
+      system.begin(std::move(settings), advice::campaign_for(request, cluster, {}), registry, options);
   return {pending.search, [finish = pending.finish, scope] { return closed(finish(), scope); }};
 }
 

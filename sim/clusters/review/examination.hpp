@@ -20,14 +20,6 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
                            const LoadedPrograms& programs, const Registry& registry,
                            const ReviewOptions& options);
 
-/// The reviews behind begin_review().
-PendingReview begin_akka_review(config::Settings settings, const advice::Campaign& campaign,
-                                const Registry& registry, const ReviewOptions& options);
-PendingReview begin_database_review(config::Settings settings, const advice::Campaign& campaign,
-                                    const Registry& registry, const ReviewOptions& options);
-PendingReview begin_erlang_review(config::Settings settings, const advice::Campaign& campaign,
-                                  const Registry& registry, const ReviewOptions& options);
-
 /// `program` begins the commands.
 advice::Page page_of(const Review& review, const std::string& program, Language language);
 

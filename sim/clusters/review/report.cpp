@@ -11,10 +11,10 @@
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/changes.hpp"
-#include "sim/clusters/config/database_settings.hpp"
 #include "sim/clusters/config/settings_text.hpp"
 #include "sim/clusters/review/examination.hpp"
 #include "sim/clusters/review/review.hpp"
+#include "sim/clusters/review/reviewed_system.hpp"
 
 namespace netsplit::review {
 namespace {
@@ -24,14 +24,8 @@ constexpr std::string_view kReviewFindings[] = {
     "two-clusters", "two-singletons",          "still-split", "writes-lost", "warning",
     "no-resolver",  "single-point-of-failure", "safe",        "erlang",      "rabbitmq",
     "not-read",     "not-understood"};
-constexpr Text kRabbitVerdict{
-    "netsplit does not model how RabbitMQ handles partitions. This review covers only Erlang's connections.",
-    "netsplit no modela cómo trata RabbitMQ las particiones. Esta revisión solo cubre las conexiones de Erlang."};
 constexpr Text kNotReadVerdict{"Not checked: netsplit did not read the settings that govern your cluster.",
                                "Sin comprobar: netsplit no ha leído los ajustes que rigen su clúster."};
-constexpr Text kNeedsUpgrade{
-    "{} does not include the resolver, so the change below needs version {} or later.",
-    "{} no incluye el resolutor, así que el cambio de abajo necesita la versión {} o una posterior."};
 constexpr Text kNoVerdict{
     "No verdict on these files: netsplit does not understand {0} {0:key|keys} that can change the result.",
     "No hay veredicto sobre estos archivos: netsplit no entiende {0} {0:clave que puede|claves que pueden} cambiar el resultado."},
@@ -42,15 +36,10 @@ constexpr Text kNoVerdict{
     kMoreUnread{"It does not understand {0} more {0:key|keys} either",
                 "Tampoco entiende {0} {0:clave|claves} más"},
     kWithOtherKeys{"The rest of this answer leaves {0:that key|those keys} out.",
-                   "El resto de esta respuesta no tiene en cuenta {0:esa clave|esas claves}."},
-    kOfWrapper{"If these files belong to a chart, an operator or a template, {}.",
-               "Si estos archivos son de un chart, un operador o una plantilla, {}."};
+                   "El resto de esta respuesta no tiene en cuenta {0:esa clave|esas claves}."};
 constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"};
 constexpr Text kChangeLines{"Change {}", "Cambie {}"},
     kChangeAndAdd{"Change {}, and add the other keys", "Cambie {} y añada las demás claves"},
-    kChangeKernelKey{"Change {}, with the steps below. As a flag of the VM, the key reads",
-                     "Cambie {}, con los pasos de abajo. Como opción de la VM, la clave se escribe así"},
-    kRemoveFrom{"Remove this key from {}", "Quite esta clave de {}"},
     kAddLines{"Add these lines at the end of your settings", "Añada estas líneas al final de sus ajustes"},
     kChangeLive{"Change these settings with the steps below", "Cambie estos ajustes con los pasos de abajo"},
     kLinesOfFile{"{0}, {1:line|lines} {2}", "{0}, {1:línea|líneas} {2}"}, kAndLastOf{"{} and {}", "{} y {}"};
@@ -90,36 +79,7 @@ std::string watch_command(const Risk& risk, const std::string& program) {
 }
 
 std::vector<std::string> lines_to(const std::optional<config::Parameters>& to, const config::Settings& from) {
-  std::vector<std::string> lines;
-  if (!to) return lines;
-  if (from.product.is_database())
-    return config::database_lines(to->values, from.parameters.values, printable(from.root));
-  for (const config::Change& change : config::changes_to(*to, from))
-    lines.push_back(from.product.is_erlang() ? change.text() : change.line(from.root));
-  return lines;
-}
-
-/// Puts neighbouring keys with the same path into a block, so that the lines fit a terminal.
-std::vector<std::string> in_blocks(const std::vector<std::string>& flat) {
-  std::vector<std::string> lines;
-  std::string open;
-  for (const std::string& line : flat) {
-    if (line.starts_with('#')) {
-      lines.insert(lines.begin(), line);
-      continue;
-    }
-    const std::size_t value = line.find(" = ") + 2;
-    if (open.empty() || !line.starts_with(open + ".")) {
-      if (!open.empty()) lines.emplace_back("}");
-      open = line.substr(0, line.rfind('.', value));
-      lines.push_back(open + " {");
-    }
-    const std::string key = "  " + line.substr(open.size() + 1, value - open.size() - 1);
-    if (key.size() + line.size() - value + 2 <= kPageWidth) lines.push_back(key + line.substr(value));
-    else lines.insert(lines.end(), {key, "   " + line.substr(value)});
-  }
-  if (!open.empty()) lines.emplace_back("}");
-  return lines;
+  return to ? system_of(from.product).lines(*to, from) : std::vector<std::string>{};
 }
 
 std::string first_two(const std::vector<std::string>& names, Language language) {
@@ -127,23 +87,15 @@ std::string first_two(const std::vector<std::string>& names, Language language) 
   return format(language, kAndMore, names[0] + ", " + names[1], names.size() - 2);
 }
 
-config::Procedure procedure_to(const config::Parameters& to, const config::Settings& from) {
-  return config::procedure_for(config::changes_to(to, from), from.product,
-                               from.product.is_database() ? printable(from.root) : "");
-}
-
 Json steps_json(const std::optional<config::Parameters>& to, const config::Settings& from,
                 Language language) {
-  return to ? advice::to_json(procedure_to(*to, from), language) : Json();
+  return to ? advice::to_json(system_of(from.product).procedure(*to, from), language) : Json();
 }
 
 advice::Page::Fix fix_to(const config::Parameters& to, const config::Settings& from,
                          const std::string& heading, Language language) {
-  std::vector<std::string> lines;
-  if (from.product.is_erlang())
-    for (const config::Change& change : config::changes_to(to, from)) lines.push_back(change.flag());
-  else lines = from.product.is_database() ? lines_to(to, from) : in_blocks(lines_to(to, from));
-  return advice::fix_with(heading, std::move(lines), procedure_to(to, from), language);
+  const ReviewedSystem& system = system_of(from.product);
+  return advice::fix_with(heading, system.shown_lines(to, from), system.procedure(to, from), language);
 }
 
 /// Its heading names all changes to the user's files.
@@ -172,15 +124,14 @@ advice::Page::Fix main_fix(const config::Parameters& to, const config::Settings&
   std::vector<config::Origin> places;
   for (const config::KeyNote& note : from.read)
     if (std::ranges::count(changes, note.key, &config::Change::key) > 0) places.push_back(note.origin);
-  const bool is_one_kernel_key = from.product.is_erlang() && changes.size() == 1 && !places.empty();
-  if (is_one_kernel_key && changes.front().removes_key)
-    return advice::fix_with(format(language, kRemoveFrom, places_text(places, language)),
-                            {changes.front().key}, procedure_to(to, from), language);
+  const ReviewedSystem& system = system_of(from.product);
+  const config::Procedure procedure = system.procedure(to, from);
+  if (changes.size() == 1 && !places.empty())
+    if (auto fix = system.fix_of_one_key(changes.front(), places_text(places, language), procedure, language))
+      return std::move(*fix);
   std::string heading = format(language, kAddLines);
   // An edit of the file alone does not reach a running database, and can harm it.
-  if (config::procedure_for(changes, from.product).rollout == config::Rollout::live)
-    heading = is_one_kernel_key ? format(language, kChangeKernelKey, places_text(places, language))
-                                : format(language, kChangeLive);
+  if (procedure.rollout == config::Rollout::live) heading = format(language, kChangeLive);
   else if (!places.empty())
     heading = format(language, places.size() < changes.size() ? kChangeAndAdd : kChangeLines,
                      places_text(places, language));
@@ -223,9 +174,7 @@ void add_unread(const config::Settings& settings, const config::FieldNames& name
   if (keys > kMostReasons)
     reasons.push_back(advice::as_paragraph(
         {names.sentence(say(kMoreUnread, keys - kMostReasons), config::Field::details).in(language),
-         settings.product.is_database()
-             ? format(language, kOfWrapper, config::live_settings_hint(settings.product.family))
-             : ""}));
+         system_of(settings.product).unread_hint(settings.product, language)}));
   qualify_verdict(format(language, keys == 0 ? kOnlyPart : kNoVerdict, keys), reasons,
                   keys == 0 ? "" : format(language, kWithOtherKeys, keys), page);
 }
@@ -267,11 +216,7 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
   if (has_cuts) page.watch = watch_command(*hunted, program);
   if (review.fix) page.fix = main_fix(*review.fix, review.settings, language);
   if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
-  if (review.finding == Finding::rabbitmq) page.verdict = {{format(language, kRabbitVerdict)}};
-  if (const config::Product& product = review.settings.product;
-      review.fix && !product.has_resolver() && !review.settings.parameters.has_resolver())
-    page.leads.push_back(format(language, kNeedsUpgrade, product.name(),
-                                product.family == config::Family::akka ? "2.6.6" : "1.4"));
+  system_of(review.settings.product).amend(review, page);
   for (const UserText& remark : review.remarks)
     page.summary = advice::as_paragraph({page.summary, remark.in(language)});
   return page;
