@@ -10,6 +10,7 @@
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/ranking.hpp"
+#include "sim/check/clients.hpp"
 #include "sim/clusters/advice/database/database.hpp"
 
 namespace netsplit::advice {
@@ -109,8 +110,11 @@ std::vector<std::string> node_sets_for(const NodeSet& hit, const Cluster& cluste
   return texts;
 }
 
-/// A report counts a second without a confirmed write as an outage, so the probe must write more often.
-constexpr const char* kProbeCalmInterval = "850ms";
+/// A report counts kShortestOutage without a confirmed write as an outage, so the calm probe must write more
+/// often. The margin leaves time for the write itself.
+constexpr Duration kProbeMargin = std::chrono::milliseconds{150};
+constexpr Duration kProbeCalmInterval = kShortestOutage - kProbeMargin;
+static_assert(kProbeCalmInterval > Duration{0}, "an interval of 0 turns the calm probe off");
 
 Json one_layer(const std::string& protocol, const Json& parameters) {
   return Json::array({Json{{protocol, parameters}}});
@@ -256,13 +260,14 @@ HealthyCluster Database::healthy(const CatalogueEntry& entry, const Cluster& clu
   }
   for (std::size_t a = 0; a < cluster.arbiters.size(); ++a)
     add(arbiter_name(a, cluster), cluster.arbiters[a].host, arbiter_stack(entry, cluster, placement));
-  parts.nodes.add("probe",
-                  {{"stack", one_layer("register-client", {{"probe", true},
-                                                           {"first", server_on(kPrimaryHost, cluster)},
-                                                           {"rate", "8/s"},
-                                                           {"calm-interval", kProbeCalmInterval},
-                                                           {"write-share", 1},
-                                                           {"retries", 0}})}});
+  parts.nodes.add(
+      "probe",
+      {{"stack", one_layer("register-client", {{"probe", true},
+                                               {"first", server_on(kPrimaryHost, cluster)},
+                                               {"rate", "8/s"},
+                                               {"calm-interval", config::time_value(kProbeCalmInterval)},
+                                               {"write-share", 1},
+                                               {"retries", 0}})}});
   if (cluster.system == kPostgres && leaves_primary_unmanaged(entry, placement))
     parts.timeline.push(write_at_promotion(cluster));
   const Duration loss = cluster.may_lose.value_or(Duration{0});
