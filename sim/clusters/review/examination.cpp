@@ -43,10 +43,9 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
   risk.harmed = cell.like_worst;
   const advice::Cell& fixed = advice.rows[advice.focus].cells[found.fault];
   if (found.remedy) set_remedy(advice, *found.remedy, risk);
-  // A loss can be too rare for the search to confirm its remedy. The fix has passed the rule.
-  else if (!advice::rules_of(advice.study).excuses_defaults && risk.is_unsafe && fixed.worst &&
-           !fixed.is_unsafe)
-    set_remedy(advice, advice.focus, risk);
+  // The fix's runs can lack a rare loss by chance, so passing the rule does not make the fix a remedy.
+  risk.is_fix_unconfirmed = !found.remedy && !advice::rules_of(advice.study).excuses_defaults &&
+                            risk.is_unsafe && fixed.worst && !fixed.is_unsafe;
   const advice::FurtherRun source = advice::source_of(*cell.worst, advice, examination.prepared);
   risk.scenario = examination.prepared.plan.scenarios[source.trial.index()].path;
   risk.overrides = source.overrides;

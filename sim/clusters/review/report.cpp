@@ -64,6 +64,9 @@ constexpr Text kUnsafeHeading{"Risks that fail the safety test",
     kUsualHeading{"Risks that the defaults have too", "Riesgos que también tienen los valores por defecto"};
 constexpr Text kRemovedBy{"{} removes this. {}", "Se evita con {}. {}"},
     kNotRemoved{"No tested change removes this.", "Ningún cambio probado lo evita."},
+    kNotConfirmed{
+        "The advised change passed this test, but no new seeds have confirmed it as a remedy.",
+        "El cambio aconsejado superó esta prueba, pero no se ha confirmado como remedio con semillas nuevas."},
     kInCases{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};
 constexpr Text kAllSplits{"In all, your settings can give {}.", "En total, sus ajustes pueden producir {}."};
 constexpr Text kRestartsHeading{"Restarts", "Reinicios"};
@@ -225,7 +228,7 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
 /// Prints the risks with the same harm and remedy together.
 void add_risks(TextPage& page, const Review& review, const std::string& program, Language language) {
   const auto group_of = [](const Risk& risk) {
-    return std::tie(risk.is_unsafe, risk.is_usual, risk.harm.en, risk.remedy);
+    return std::tie(risk.is_unsafe, risk.is_usual, risk.harm.en, risk.remedy, risk.is_fix_unconfirmed);
   };
   const Text* heading = nullptr;
   for (auto first = review.risks.begin(); first != review.risks.end(); ++first) {
@@ -240,10 +243,11 @@ void add_risks(TextPage& page, const Review& review, const std::string& program,
       page.wrapped("  - " + printable(with_count(risk.title.in(language), risk, language)), 4);
       page.line("    " + printable(watch_command(risk, program)), Ink::dim);
     }
+    const Text& without_remedy = first->is_fix_unconfirmed ? kNotConfirmed : kNotRemoved;
     page.wrapped("    " + (first->remedy ? format(language, kRemovedBy,
                                                   config::changes_text(*first->remedy, review.settings),
                                                   printable(first->price.in(language)))
-                                         : format(language, kNotRemoved)),
+                                         : format(language, without_remedy)),
                  6);
   }
 }

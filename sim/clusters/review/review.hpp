@@ -25,7 +25,7 @@ struct Risk {
   bool is_unsafe = false;
   /// The product's defaults have it too.
   bool is_usual = false;
-  /// Settings whose runs do not have it, and have no new unsafe fault.
+  /// Settings whose runs do not have it, also with new seeds, and have no new unsafe fault.
   std::optional<config::Parameters> remedy{};
   /// The run that shows it.
   std::string scenario{};
@@ -38,6 +38,8 @@ struct Risk {
   bool is_hunted = false;
   /// The fault and the harm as a sentence.
   UserText says{};
+  /// It has no remedy, although Review::fix has passed the safety step in this fault.
+  bool is_fix_unconfirmed = false;
 };
 
 enum class Finding : std::uint8_t {

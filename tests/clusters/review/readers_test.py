@@ -219,6 +219,16 @@ class Verdicts(Reviews):
         answer = self.review("repmgr.conf", "crash.json", repmgr__conf="conninfo='connect_timeout=2'\nfailover=automatic\n")
         self.assertIn("until the fault is repaired", answer["risks"][0]["price"])
 
+    def test_a_remedy_that_no_new_seeds_confirmed_is_not_named(self):
+        # Only 2 of 21 such cuts lose writes, so new seeds could be free of a loss by chance.
+        answer = self.review("../databases/patroni.yml", "short-cut.json")
+        (risk,) = answer["risks"]
+        self.assertLess(10 * risk["runs-with-harm"], risk["runs"])
+        self.assertEqual((risk["unsafe"], risk["removed-by"], risk["remedy-lines"], risk["price"]), (True, None, [], None))
+        self.assertIn("synchronous_mode: true", answer["fix"])
+        self.assertIn("no new seeds have confirmed it", answer["text"])
+        self.assertNotIn("removes this", answer["text"])
+
     def test_two_writers_are_named_and_the_lag_follows_the_files_timer(self):
         answer = self.review(
             "sentinel.conf a.conf", "cut.json", "--nodes 3 --may-lose 15s", a__conf="appendonly yes\nmin-replicas-to-write 1\n"
