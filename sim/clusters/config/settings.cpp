@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 #include "sim/clusters/config/sources.hpp"
@@ -48,6 +49,11 @@ double Parameters::seconds(std::string_view parameter, double by_default) const 
       if (const auto time = hocon_duration(found->second))
         return std::chrono::duration<double>(*time).count();
   return by_default;
+}
+
+double Parameters::number(std::string_view parameter, double by_default) const {
+  const auto found = values.find(parameter);
+  return found == values.end() ? by_default : parse_number<double>(found->second).value_or(by_default);
 }
 
 void Settings::add_unread(std::string key, const Origin& origin, UserText remark) {

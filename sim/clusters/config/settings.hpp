@@ -38,6 +38,8 @@ struct Parameters {
   std::vector<std::string> sets(std::string_view referee) const;
   /// Returns a parameter that is a time, in seconds.
   double seconds(std::string_view parameter, double by_default) const;
+  /// Returns a parameter that is a plain number.
+  double number(std::string_view parameter, double by_default) const;
   bool has_resolver() const { return !strategy.empty() && strategy != "none" && strategy != "auto-down"; }
   friend bool operator==(const Parameters&, const Parameters&) = default;
 };

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "sim/base/math.hpp"
+#include "sim/clusters/incident/system.hpp"
 
 namespace netsplit::incident {
 namespace {
@@ -65,7 +66,7 @@ bool would_be_logged(const Observation& event, const Incident& incident, const M
     // In a large cluster, only some members watch each node.
     case Kind::unreachable: return incident.watches_all();
     case Kind::reachable: return member.has_info && incident.watches_all();
-    case Kind::delayed: return !incident.is_classic && !incident.is_erlang;
+    case Kind::delayed: return incident.system->logs.shows_pauses;
     case Kind::decision:
     case Kind::timeout:
     case Kind::expels: return true;

@@ -8,6 +8,7 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/clusters/address.hpp"
+#include "sim/clusters/incident/system.hpp"
 #include "sim/clusters/modelled_cluster.hpp"
 
 namespace netsplit::incident {
@@ -29,7 +30,9 @@ bool is_trouble(const Event& event) {
                                Kind::auto_downs, Kind::downs, Kind::removes, Kind::shuts_down,
                                Kind::new_incarnation, Kind::quarantined, Kind::leaving, Kind::exiting,
                                Kind::exits, Kind::removes_leaver, Kind::exiting_unreachable}) ||
-         !event.records.empty() || (logs::is_erlang(event.kind) && event.kind != Kind::node_up);
+         is_among(event.kind, {Kind::expels, Kind::name_conflict, Kind::partitioned, Kind::partial_partition,
+                               Kind::minority, Kind::autoheal, Kind::cannot_connect}) ||
+         logs::is_lost_connection(event.kind) || !event.records.empty();
 }
 
 bool is_info(Kind kind) {
@@ -267,6 +270,8 @@ void sift(std::vector<Observation>& observations) {
 
 bool Incident::has(Kind kind) const { return std::ranges::count(events, kind, &Event::kind) > 0; }
 
+bool Incident::watches_all() const { return members.size() <= system->logs.most_fully_watched; }
+
 NodeSet Incident::present(double time) const {
   NodeSet nodes;
   for (std::uint32_t n = 0; n < members.size(); ++n)
@@ -301,11 +306,8 @@ std::vector<Event> events_in(const std::vector<Event>& events, const Period& per
 
 Incident incident_in(const logs::Logs& logs, Period period, std::size_t least_members) {
   constexpr double kLinesBefore = 10, kLinesAfter = 90;  // seconds
-  Incident incident{.period = period,
-                    .is_erlang = config::Product{logs.family}.is_erlang(),
-                    .is_classic = logs.is_classic,
-                    .is_excerpt = true,
-                    .knows_size = least_members > 0};
+  Incident incident{
+      .period = period, .system = &system_of(logs), .is_excerpt = true, .knows_size = least_members > 0};
   NodeSet members = members_of(logs, period);
   std::ranges::sort(members, {}, [&](NodeId n) {
     const logs::LogNode& node = logs.nodes[n.index()];

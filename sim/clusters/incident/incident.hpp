@@ -12,6 +12,11 @@ namespace netsplit::incident {
 
 using logs::Kind;
 
+/// system.hpp defines it.
+struct System;
+/// The system of a product. The result lives as long as the program.
+const System& system_of(const config::Product& product);
+
 /// One fact of a log or of a run. A line that names several peers gives several.
 struct Observation {
   Kind kind = Kind::unreachable;
@@ -77,15 +82,16 @@ struct Incident {
   Period period;
   /// The last time before the period at which a member connected to another one. No fault is older.
   double last_contact = 0;
-  bool is_erlang = false, is_classic = false;
+  /// The system that has written the logs. Never null.
+  const System* system = &system_of(config::Product{});
   /// Lines may be missing, so a missing line is no evidence.
   bool is_excerpt = false;
   /// Lines or the user have given the number of members.
   bool knows_size = false;
 
   bool has(Kind kind) const;
-  /// Whether the cluster is so small that each member of Akka watches all others.
-  bool watches_all() const { return members.size() <= (is_classic ? 6U : 10U); }
+  /// Whether the cluster is so small that each member watches all others.
+  bool watches_all() const;
   /// The members that have joined by then, and have not finished a planned leave.
   NodeSet present(double time) const;
 };

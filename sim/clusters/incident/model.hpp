@@ -19,6 +19,8 @@ struct Model {
   std::vector<UserText> guessed{};
   /// The runs with other settings have one, as those of `review` do.
   bool has_singleton = false;
+  /// The system of its incident. Never null.
+  const System* system = &system_of(config::Product{});
 
   /// The usual time from a fault to its first line, and by how much a line may be earlier or later. Unit:
   /// seconds.

@@ -7,6 +7,7 @@
 
 #include "sim/clusters/incident/fit.hpp"
 #include "sim/clusters/incident/scenario.hpp"
+#include "sim/clusters/incident/system.hpp"
 
 namespace netsplit::incident {
 namespace {
@@ -17,7 +18,7 @@ using Wave = std::vector<Observation>;
 constexpr double kReconnectLead = 0.6;
 /// The time from a reset to its line. A step of a scenario has tenths of a second. Unit: seconds.
 constexpr double kResetLead = 0.1;
-/// A node of Erlang that is back sooner has not restarted. Unit: seconds.
+/// A node that connects again sooner has not restarted. Unit: seconds.
 constexpr double kQuickestRestart = 0.5;
 
 /// Returns the suspicions, each with the probable start of its fault as its time.
@@ -90,7 +91,8 @@ NodeSet smaller_side(const Wave& wave) {
 
 class Proposer {
  public:
-  Proposer(const Incident& incident, const Model& model) : incident_(incident), model_(model) {}
+  Proposer(const Incident& incident, const Model& model)
+      : incident_(incident), model_(model), shown_(incident.system->logs) {}
 
   void add_wave(const Wave& wave) {
     std::map<NodeId, NodeSet> by_observer;
@@ -104,7 +106,7 @@ class Proposer {
       add_reset(wave.front());
     std::set<NodeSet> choices;
     // In a large cluster, each member watches only some others, so no single one names a whole side.
-    const bool is_partly_watched = !incident_.is_erlang && !incident_.watches_all();
+    const bool is_partly_watched = !incident_.watches_all();
     for (const auto& [observer, lost] : by_observer)
       if (!is_partly_watched || observer == kNobody || choices.empty()) choices.insert(lost);
     if (const NodeSet side = smaller_side(wave); is_partly_watched && !side.empty()) choices.insert(side);
@@ -133,7 +135,7 @@ class Proposer {
       add({kind, {node}, {}, {{time - model_.detection() / 2, time}}});
   }
 
-  /// A connection of Erlang has closed without a timeout. A log of the peer must show that it lived on.
+  /// A connection has closed without a timeout. A log of the peer must show that it lived on.
   void add_reset(const Observation& closing) {
     const std::vector<double>& active = incident_.members[closing.peer.index()].active;
     const bool returns = std::ranges::any_of(incident_.seen, [&](const Observation& o) {
@@ -164,7 +166,7 @@ class Proposer {
       const bool is_open =
           open.contains({o.node, o.peer}) || (o.kind == Kind::node_up && open.contains({o.peer, o.node}));
       if ((o.kind == Kind::reachable || o.kind == Kind::node_up) && is_open && !last.end)
-        last = {last.start, o.time - kReconnectLead, incident_.is_erlang};
+        last = {last.start, o.time - kReconnectLead, !shown_.shows_end_of_fault};
       if (!o.is_suspicion() || (o.kind == Kind::closed && o.certainty < 1)) continue;
       const bool is_repeated = !open.emplace(o.node, o.peer).second;
       if (is_repeated && !last.end)
@@ -192,7 +194,7 @@ class Proposer {
     // The retransmissions of a run can come a little later than the real ones.
     if (crossed.front() != spans.front()) all.insert(std::vector{Span{start, *crossed.front().end + 1}});
     // Only lines of the level INFO show the end.
-    if (!spans.back().end && !incident_.is_erlang &&
+    if (!spans.back().end && shown_.shows_end_of_fault &&
         std::ranges::none_of(incident_.members, &IncidentMember::has_info)) {
       spans.back() = {spans.back().start, spans.back().start + model_.detection() + 3, true};
       all.insert(spans);
@@ -231,16 +233,16 @@ class Proposer {
         next != active.end() && *next > start + model_.detection() + model_.slack())
       add({FaultKind::pause, lost, {}, {{start, *next + 0.2}}});
     Span crash{start};
-    if (incident_.is_erlang) crash = spans_between({FaultKind::split, lost, rest}, start).front();
+    if (!shown_.shows_starts) crash = spans_between({FaultKind::split, lost, rest}, start).front();
     for (const NodeId node : lost)
       for (const double time : restarts_of(node, incident_))
         if (time > start) crash.end = std::min(time, crash.end.value_or(time));
-    if (incident_.is_erlang && crash.end && *crash.end + kReconnectLead < start + kQuickestRestart) return;
+    if (!shown_.shows_starts && crash.end && *crash.end + kReconnectLead < start + kQuickestRestart) return;
     add({FaultKind::crash, lost, {}, {crash}});
     // A restarted process is heard sooner than a rebooted host, to which the connections have backed off.
     const bool is_refused =
         std::ranges::any_of(incident_.refusals, [&](const Refusal& r) { return contains(lost, r.peer); });
-    if (incident_.is_erlang || crash.end || is_refused) add({FaultKind::kill, lost, {}, {crash}});
+    if (shown_.shows_closed_connections || crash.end || is_refused) add({FaultKind::kill, lost, {}, {crash}});
   }
 
   /// A node that wakes up suspects all others, or finds its connections closed.
@@ -251,6 +253,7 @@ class Proposer {
 
   const Incident& incident_;
   const Model& model_;
+  const SystemLogs& shown_;
   std::set<Fault> all_;
 };
 
@@ -293,7 +296,8 @@ Faults loss_proposals(const Incident& incident, const Model& model) {
   for (const Observation& o : onsets) pairs.emplace(o.node, o.peer);
   const auto recoveries = std::max(std::ranges::count(incident.seen, Kind::reachable, &Observation::kind),
                                    2 * (std::ssize(onsets) - std::ssize(pairs)));
-  if (incident.is_erlang || waves_of(onsets, model).size() < 3 || 2 * recoveries < std::ssize(onsets))
+  if (!incident.system->logs.shows_packet_loss || waves_of(onsets, model).size() < 3 ||
+      2 * recoveries < std::ssize(onsets))
     return {};
   Span span{onsets.front().time - 1, onsets.back().time + model.detection(), true};
   const NodeSet all = incident.present(span.start);

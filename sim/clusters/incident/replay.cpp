@@ -10,6 +10,7 @@
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/incident/evidence.hpp"
+#include "sim/clusters/incident/system.hpp"
 #include "sim/clusters/logs/clocks.hpp"
 #include "sim/clusters/logs/event_text.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
@@ -41,12 +42,6 @@ constexpr Text kIsComplete{"Each given log is complete. If lines are missing, {}
 constexpr Text kLinesState{"The logs show that {} {}.", "Los registros muestran que {} {}."};
 constexpr Text kOnlyNamed{"At the start, the cluster had only these {} members: {}",
                           "Al principio, el clúster solo tenía estos {} miembros: {}"};
-constexpr Text kTickUncertain{
-    "A silent fault may have begun up to {} earlier or later, because of the ticks. It may have ended long before the nodes connected again.",
-    "Un fallo silencioso pudo empezar hasta {} antes o después, debido a los ticks. Pudo terminar mucho antes de que los nodos se reconectaran."};
-constexpr Text kNoRabbit{
-    "The runs have only Erlang's connections, without RabbitMQ's reaction.",
-    "Las ejecuciones solo incluyen las conexiones de Erlang, sin la reacción de RabbitMQ."};
 constexpr Text kOnlyUntil{"The incident is long, so only the lines until {} were compared",
                           "El incidente es largo, así que solo se compararon las líneas hasta las {}"};
 constexpr Text kCutShort{
@@ -56,9 +51,6 @@ constexpr Text kCutShort{
 constexpr Text kMembersWithoutLog{"There is no log of {}.", "Falta el registro de {}."};
 constexpr Text kFewerLogs{"Only {0} of the {1} members {0:has|have} a log.",
                           "Solo {0} de los {1} miembros {0:tiene|tienen} registro."};
-constexpr Text kSeveralWriters{
-    "Several nodes wrote these lines, and Erlang does not name the writer. Export the name of the pod, or one file for each node.",
-    "Varios nodos escribieron estas líneas, y Erlang no nombra al autor. Exporte el nombre del pod, o un archivo por nodo."};
 constexpr Text kLogIsEmpty{"{} is empty.", "{} está vacío."};
 
 /// Says which logs are missing. `members` is the size that the user gave, or 0.
@@ -124,8 +116,7 @@ class Replayer {
       : logs_(std::move(logs)), request_(request), runner_(runner) {}
 
   Replay run() {
-    if (request_.settings &&
-        request_.settings->product.is_erlang() != config::Product{logs_.family}.is_erlang() &&
+    if (request_.settings && system_of(request_.settings->product).family != system_of(logs_).family &&
         !logs_.events.empty())
       throw request_.names.error(Field::config, say(kOtherSystem));
     replay_.names = request_.names;
@@ -248,23 +239,26 @@ class Replayer {
     Incident& incident = replay_.incident = incident_for(period);
     if (incident.members.size() > clusters::kMostModelled) return;
     replay_.finding = Finding::too_little;
-    if (incident.is_erlang && std::ranges::none_of(incident.members, &IncidentMember::has_log))
-      return replay_.gaps.push_back(say(kSeveralWriters));
+    const System& system = *incident.system;
+    if (!system.words.without_writers.empty() &&
+        std::ranges::none_of(incident.members, &IncidentMember::has_log))
+      return replay_.gaps.push_back(say(system.words.without_writers));
     if (incident.logged.empty() && std::ranges::all_of(incident.seen, [](const Observation& o) {
           return o.kind == Kind::shuts_down || o.kind == Kind::expels || o.kind == Kind::removes;
         }))
       return;
     Found found = search_in(incident);
-    if (!found.is_plain() && !incident.is_erlang) try_skewed_clocks(period, found);
+    if (!found.is_plain() && system.logs.shows_clock_skew) try_skewed_clocks(period, found);
     replay_.explanations = explain_ties(found.ties, incident, logs_, runner_, ended);
     replay_.finding = found.ties.empty()                     ? Finding::nothing_fits
                       : replay_.explanations.all.size() == 1 ? Finding::fits
                                                              : Finding::ties;
-    const bool has_harm = incident.is_erlang || !replay_.outcome.empty() || incident.has(Kind::stuck);
+    const bool has_harm =
+        !system.rules.downs_members || !replay_.outcome.empty() || incident.has(Kind::stuck);
     // If neither a file nor a line shows who downs members, there are no settings to compare with.
-    const bool knows_downing = incident.is_erlang || (request_.settings && !request_.settings->unsupported) ||
-                               incident.has(Kind::decision) || incident.has(Kind::auto_downs) ||
-                               incident.has(Kind::resolver_waits);
+    const bool knows_downing =
+        !system.rules.downs_members || (request_.settings && !request_.settings->unsupported) ||
+        incident.has(Kind::decision) || incident.has(Kind::auto_downs) || incident.has(Kind::resolver_waits);
     if (!found.ties.empty() && knows_downing &&
         (has_harm || std::ranges::any_of(incident.seen, &Observation::is_suspicion))) {
       replay_.what_if = what_if(incident, found.ties, ended, runner_);
@@ -310,15 +304,15 @@ class Replayer {
       assumed.push_back(request_.names.sentence(
           say(kOnlyNamed, first.size(), logs::nodes_text(first, incident.names)), Field::nodes));
     if (found.is_cut_short) assumed.push_back(say(kCutShort));
-    if (logs_.family == config::Family::rabbitmq) assumed.push_back(say(kNoRabbit));
+    const SystemWords& words = incident.system->words;
+    if (!words.left_out.empty()) assumed.push_back(say(words.left_out));
     if (replay_.best() == nullptr) return;
     const Model& model = replay_.best()->ties.front().model;
     for (const UserText& guess : model.guessed)
       assumed.push_back(request_.names.sentence(guess, Field::config));
     assumed.insert(assumed.end(), model.assumed.begin(), model.assumed.end());
-    const bool has_timeout = incident.has(Kind::timeout);
-    if (incident.is_erlang && has_timeout)
-      assumed.push_back(say(kTickUncertain, logs::span_text(model.slack() - 1)));
+    if (!words.doubt_of_timeout.empty() && incident.has(Kind::timeout))
+      assumed.push_back(say(words.doubt_of_timeout, logs::span_text(model.slack() - 1)));
   }
 
   void write_timeline() {

@@ -7,6 +7,7 @@
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/config/settings_text.hpp"
 #include "sim/clusters/incident/replay.hpp"
+#include "sim/clusters/incident/system.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 
 namespace netsplit::incident {
@@ -59,8 +60,7 @@ Json explanation_json(const Explanation& explanation, const Replay& replay, Lang
 }
 
 Json what_if_json(const Replay& replay) {
-  const advice::Terms& terms =
-      advice::subject_of(replay.incident.is_erlang ? advice::kErlang : "pekko").terms();
+  const advice::Terms& terms = advice::subject_of(replay.incident.system->subject).terms();
   Json all = Json::array();
   for (const WhatIfTable& table : replay.what_if)
     for (const WhatIf& row : table.rows) {

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "sim/base/node_names.hpp"
+#include "sim/clusters/incident/system.hpp"
 #include "sim/scenario/overrides.hpp"
 
 namespace netsplit::incident {
@@ -77,13 +78,7 @@ std::string ScenarioWriter::set(const NodeSet& nodes) const {
   return text_of_names(names);
 }
 
-Json ScenarioWriter::stack() const {
-  Json layers{{"beam", {{"sync-nodes-optional", set({kNobody})}}}};
-  if (!incident_.is_erlang)
-    layers = {{"phi-accrual", {{"phase", "random"}}},
-              {"membership", {{"seed-nodes", set({model_.oldest})}}},
-              {"split-brain", Json::object()}};
-  if (model_.has_singleton) layers.add("singleton", Json::object());
+Json ScenarioWriter::with_parameters(Json layers) const {
   for (const std::string& setting : model_.parameters.sets(set({model_.referee.value_or(model_.oldest)}))) {
     const std::size_t dot = setting.find('.'), equals = setting.find('=');
     // The cluster has formed, even if the logs name only some of its members.
@@ -91,15 +86,11 @@ Json ScenarioWriter::stack() const {
         layer != nullptr && !setting.starts_with("membership.min-nr"))
       layer->add(setting.substr(dot + 1, equals - dot - 1), value_of_setting(setting.substr(equals + 1)));
   }
-  if (Json* membership = layers.find("membership")) {
-    // Who watches whom depends on random ids, so here every member watches all others.
-    if (names_.size() > 6) membership->add("monitored-by-nr-of-members", names_.size() - 1);
-    // Not every version and transport sends the notice.
-    if (!model_.parameters.values.contains(kQuarantineNotice) &&
-        std::ranges::count(incident_.seen, Decision::down_self_quarantined_by_remote,
-                           &Observation::decision) == 0)
-      membership->add("quarantine-notice", false);
-  }
+  return layers;
+}
+
+Json ScenarioWriter::stack() const {
+  const Json layers = incident_.system->layers(*this, incident_, model_);
   Json stack = Json::array();
   for (const JsonMember& layer : layers.members()) stack.push(Json{{layer.key, layer.value}});
   return stack;
@@ -148,8 +139,8 @@ Json ScenarioWriter::step_of(const Fault& fault, const Span& span) const {
     case FaultKind::reset: return step.add("reset", these + " - " + those);
   }
   if (fault.rejects) step.add("how", "reject");
-  // add_starts() restarts a member of Akka.
-  if (span.end && (incident_.is_erlang || !fault.is_crash()))
+  // add_starts() restarts a member whose start a line shows.
+  if (span.end && (!incident_.system->logs.shows_starts || !fault.is_crash()))
     step.add("for", length_text(*span.end - span.start));
   return step;
 }

@@ -26,6 +26,8 @@ class ScenarioWriter {
   std::string moment(double time) const;
   /// The names in the scenario. kNobody stands for all members.
   std::string set(const NodeSet& nodes) const;
+  /// Adds the model's parameters to an object that has a key for each protocol.
+  Json with_parameters(Json layers) const;
 
  private:
   Json stack() const;

@@ -6,6 +6,7 @@
 
 #include "sim/clusters/incident/proposals.hpp"
 #include "sim/clusters/incident/scenario.hpp"
+#include "sim/clusters/incident/system.hpp"
 
 namespace netsplit::incident {
 namespace {
@@ -202,7 +203,8 @@ Found search(const Incident& incident, const std::vector<Model>& models, Runner&
   // With several models, each gets its chance with one fault before any gets more.
   for (const std::size_t depth :
        models.size() > 1 ? std::vector<std::size_t>{1, kMostInferred} : std::vector{kMostInferred})
-    for (std::size_t m = 0; m < models.size() && !(found.is_plain() && (depth > 1 || !incident.is_erlang));
+    for (std::size_t m = 0; m < models.size() &&
+                            !(found.is_plain() && (depth > 1 || !incident.system->rules.searches_all_models));
          ++m) {
       if (depth > 1 && !found.ties.empty() && found.ties.front().fit.cost < 1) break;
       for (Hypothesis& one : BeamSearch(incident, models[m], runner, limit).run(depth)) {

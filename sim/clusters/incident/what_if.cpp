@@ -1,40 +1,17 @@
 #include "sim/clusters/incident/what_if.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
 #include <set>
 
-#include "sim/base/say.hpp"
-#include "sim/clusters/advice/akka/akka.hpp"
-#include "sim/clusters/advice/erlang/erlang.hpp"
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/incident/scenario.hpp"
+#include "sim/clusters/incident/system.hpp"
 
 namespace netsplit::incident {
 namespace {
 
 using config::Parameters;
-
-constexpr Text kSlowerFailover{"Each failover after a real crash then takes at least {} longer.",
-                               "Cada relevo tras una caída real tarda entonces al menos {} más."},
-    kSlowerNotice{"A dead host is then noticed about {} later.",
-                  "La caída de una máquina se nota entonces unos {} más tarde."},
-    kNeedsLease{
-        "That needs a lease service, and the runs assume that every side reaches it.",
-        "Eso exige un servicio de concesiones, y las ejecuciones suponen que todas las partes lo alcanzan."},
-    kNamesDiffer{"The names of global can then differ between nodes.",
-                 "Entonces los nombres de global pueden diferir entre nodos."},
-    kUnstableSplits{"An unstable network can then leave two clusters.",
-                    "Entonces una red inestable puede dejar dos clústeres."},
-    kOldestDecides{"A small side with the oldest member can then stop a large one.",
-                   "Entonces una parte pequeña con el miembro más antiguo puede detener a otra mayor."};
-
-struct OtherSettings {
-  Parameters parameters;
-  UserText price;
-};
 
 /// Returns the longest span that has an end, in seconds.
 double longest_span(const std::vector<Hypothesis>& ties) {
@@ -48,55 +25,11 @@ double longest_span(const std::vector<Hypothesis>& ties) {
 
 /// The first ones are those of the incident.
 std::vector<OtherSettings> settings_to_try(const Incident& incident, const Model& model, double longest) {
-  constexpr double kLongestTimeout = 180, kLongestHeartbeatPause = 15;  // seconds
-  const Parameters& own = model.parameters;
-  std::vector<OtherSettings> all{{own, {}}};
-  const auto add = [&](const Parameters& other, const UserText& price = {}) {
-    if (std::ranges::count(all, other, &OtherSettings::parameters) == 0) all.push_back({other, price});
-  };
-  const auto add_longer = [&](const char* parameter, double now, double seconds) {
-    const double rounded = 5 * std::ceil(seconds / 5);
-    if (seconds > now && seconds <= kLongestTimeout)
-      add(config::with_value(own, parameter, fmt::format("{}s", rounded)),
-          say(incident.is_erlang ? kSlowerNotice : kSlowerFailover, fmt::format("{:g} s", rounded - now)));
-  };
-  if (incident.is_erlang) {
-    for (const double seconds : std::set{2 * model.detection(), std::min(2.5 * longest, kLongestTimeout)})
-      add_longer(config::kTickTime, model.detection(), seconds);
-    if (incident.has(Kind::expels) || incident.has(Kind::disconnects))
-      add(config::with_value(own, config::kPreventOverlap, "false"), say(kNamesDiffer));
-    return all;
-  }
-  // TCP can stay silent for as long again as a cut has lasted.
-  if (own.has_resolver())
-    for (const double seconds : std::set{20.0, 2 * model.patience(), longest, 2 * longest})
-      add_longer(config::kStableAfter, model.patience(), seconds);
-  if (const char* pause = "phi-accrual.acceptable-heartbeat-pause"; longest <= kLongestHeartbeatPause)
-    add_longer(pause, own.seconds(pause, 3), longest);
-  for (const Parameters& reset : config::single_resets(own, incident.members.size()))
-    if (reset.of_strategy != own.of_strategy) add(reset);
-  if (own.has_resolver() && std::ranges::count(incident.seen, Decision::down_all, &Observation::decision) > 0)
-    add(config::with_value(own, "split-brain.down-all-when-unstable", "off"), say(kUnstableSplits));
-  add(config::with_strategy(own, "keep-majority"));
-  add(config::with_strategy(own, "lease-majority"), say(kNeedsLease));
-  if (incident.oldest) add(config::with_strategy(own, "keep-oldest"), say(kOldestDecides));
+  std::vector<OtherSettings> all{{model.parameters}};
+  for (OtherSettings& other : incident.system->other_settings(incident, model, longest))
+    if (std::ranges::count(all, other.parameters, &OtherSettings::parameters) == 0)
+      all.push_back(std::move(other));
   return all;
-}
-
-Outcome outcome_of(const Run& run, const RunEnding& ending, const Incident& incident) {
-  using advice::Ending;
-  std::set<std::pair<NodeId, NodeId>> lost;
-  for (const Observation& event : run.events) {
-    if (event.kind == Kind::shuts_down) lost.emplace(event.node, kNobody);
-    if (event.kind == Kind::removes) lost.emplace(event.peer, kNobody);
-    if (event.kind == Kind::timeout || event.kind == Kind::closed)
-      lost.insert(std::minmax(event.node, event.peer));
-  }
-  if (incident.is_erlang) return {lost.empty() ? Ending::unharmed : advice::kLostConnection, lost.size()};
-  const std::size_t members = incident.members.size();
-  if (ending.has_harm(MetricRole::split_cluster)) lost.clear();
-  const std::size_t downed = ending.ends_in(MetricRole::stopped) ? members : std::min(lost.size(), members);
-  return {advice::akka_ending(ending, members - downed, members), downed};
 }
 
 /// Returns the members that were downed, or the links that timed out, as far as the given logs can show them.
@@ -127,7 +60,8 @@ WhatIf try_settings(const OtherSettings& other, const Incident& incident, const 
                     bool varies_end, Runner& runner) {
   const Parameters& parameters = other.parameters;
   const std::size_t runs = incident.members.size() <= 12 ? std::clamp<std::size_t>(ties.size(), 10, 20) : 4;
-  const config::Product product{incident.is_erlang ? config::Family::erlang : config::Family::pekko};
+  const System& system = *incident.system;
+  const config::Product product{system.family};
   const config::Settings present{product, ties.front().model.parameters};
   WhatIf row{config::changes_text(parameters, present), {}};
   if (const auto changes = config::changes_to(parameters, present);
@@ -139,10 +73,11 @@ WhatIf try_settings(const OtherSettings& other, const Incident& incident, const 
     Model model = one.model;
     model.parameters = parameters;
     // A node that never resumes keeps its singleton, but that does no harm.
-    model.has_singleton = !incident.is_erlang && std::ranges::none_of(one.faults, [](const Fault& fault) {
-      return fault.kind == FaultKind::pause && !fault.spans.back().end;
-    });
-    if (!incident.is_classic) model.parameters.values.emplace(kQuarantineNotice, "true");
+    model.has_singleton =
+        system.rules.has_singleton && std::ranges::none_of(one.faults, [](const Fault& fault) {
+          return fault.kind == FaultKind::pause && !fault.spans.back().end;
+        });
+    if (system.rules.sends_quarantine_notice) model.parameters.values.emplace(kQuarantineNotice, "true");
     // Advice must not depend on a retransmission that falls right after the end of a cut.
     Faults faults = one.faults;
     for (Fault& fault : faults)
@@ -154,7 +89,7 @@ WhatIf try_settings(const OtherSettings& other, const Incident& incident, const 
     RunEnding ending;
     const auto run = runner.run(scenario, writer.zero(), &ending);
     if (!run) continue;
-    ++row.endings[outcome_of(*run, ending, incident)];
+    ++row.endings[system.outcome(*run, ending, incident.members.size())];
     repeating += repeats_losses(*run, incident, model) ? 1U : 0U;
   }
   row.price = other.price;
@@ -214,8 +149,9 @@ std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hyp
   for (const OtherSettings& other :
        settings_to_try(incident, ties.front().model, longest_span(healed.empty() ? ties : healed))) {
     for (WhatIfTable& table : tables)
-      table.rows.push_back(try_settings(other, bare, table.condition == Condition::ended ? healed : lasting,
-                                        table.condition == Condition::ended && !incident.is_erlang, runner));
+      table.rows.push_back(try_settings(
+          other, bare, table.condition == Condition::ended ? healed : lasting,
+          table.condition == Condition::ended && incident.system->rules.varies_end_of_cut, runner));
     std::erase_if(tables, [](const WhatIfTable& table) { return !table.rows.front().repeats_logs; });
   }
   return tables;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/clusters/advice/wording.hpp"
+#include "sim/clusters/incident/system.hpp"
 #include "sim/clusters/logs/event_text.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 
@@ -49,8 +50,6 @@ constexpr Text kCutOrLoss{
 constexpr Text kRunsShared{
     "The runs are divided among the faults and directions that fit. Their counts are not probabilities.",
     "Las ejecuciones se reparten entre los fallos y sentidos que encajan. Sus recuentos no son probabilidades."};
-constexpr Text kLeaseReached{"With lease-majority, every side reaches the lease service.",
-                             "Con lease-majority, todos los lados alcanzan el servicio de concesiones."};
 constexpr Text kOnlyLeaves{"No crash or network fault is needed to explain these lines.",
                            "No hace falta ninguna caída ni ningún fallo de red para explicar estas líneas."};
 constexpr Text kIfNoCrash{"If it was no crash and ended at {}", "Si no fue una caída y terminó a las {}"};
@@ -68,18 +67,8 @@ constexpr Text kEndOpen{"No line shows when the fault ended",
                         "Ninguna línea muestra cuándo terminó el fallo"};
 constexpr Text kIfEnded{"If it ended at {}", "Si terminó a las {}"},
     kIfLasted{"If it never ended", "Si no llegó a terminar"}, kUnchanged{"unchanged", "sin cambios"};
-constexpr Text kTwoClusters{"two clusters", "dos clústeres"},
-    kUndecided{"members stay unreachable", "quedan miembros inalcanzables"},
-    kAllStop{"all members stop", "paran todos los miembros"},
-    kNoneDowned{"no member is downed", "ninguna baja"},
-    kSomeDowned{"{0} {0:member is|members are} downed", "{0} {0:baja|bajas}"},
-    kAndDoubled{"{}, with two singletons", "{}, con dos instancias"},
-    kLinksLost{"{0} {0:connection is|connections are} lost",
-               "se {0:pierde|pierden} {0} {0:conexión|conexiones}"},
-    kInRuns{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};
+constexpr Text kInRuns{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};
 constexpr Text kWouldKeep{"{0} would have kept {1}", "con {0} se habrían conservado {1}"},
-    kAllMembers{"all members", "todos los miembros"},
-    kAllConnections{"all connections", "todas las conexiones"},
     kWouldHelp{"{0} would have done better: {1}", "{0} habría dado mejor resultado: {1}"},
     kWouldHarm{"Avoid {0}, which ended worse than your settings in some runs: {1}.",
                "Evite {0}, que en algunas ejecuciones acabó peor que sus ajustes: {1}."},
@@ -268,7 +257,7 @@ std::vector<std::string> ReplayWording::remarks(bool is_whole) const {
   if (replay_.finding == Finding::fits && cuts == 1)
     all.push_back(end_of(std::ranges::find_if(faults, &Fault::is_cut)->spans.back(), is_whole));
   if (is_plain_split(replay_) && std::ranges::any_of(ties, is_one_way)) all.push_back(in(kOneWayFits));
-  if (!incident.is_erlang && cuts > std::ranges::count(faults, true, &Fault::rejects))
+  if (incident.system->logs.shows_packet_loss && cuts > std::ranges::count(faults, true, &Fault::rejects))
     all.push_back(in(kCutOrLoss));
   if (const auto writers = std::ranges::count(incident.members, true, &IncidentMember::has_log);
       writers < std::ssize(incident.members))
@@ -338,7 +327,7 @@ std::string ReplayWording::best_settings() const {
     std::string clause = in(helps_sometimes ? kNoneAlwaysHelps : kNoneWouldHelp);
     if (&best != &own)
       clause = worst_of(best).first == Outcome{}
-                   ? in(kWouldKeep, best.change, replay_.incident.is_erlang ? kAllConnections : kAllMembers)
+                   ? in(kWouldKeep, best.change, replay_.incident.system->words.all_kept)
                    : in(kWouldHelp, best.change, ending(worst_of(best).first));
     const std::string when = condition(table);
     sentences.push_back(fmt::format("{}, {}.", when.empty() ? in(kInThisIncident) : when, clause));
@@ -369,15 +358,8 @@ std::string ReplayWording::change(const WhatIf& row) const {
 }
 
 std::string ReplayWording::ending(const Outcome& outcome) const {
-  using advice::Ending;
-  if (replay_.incident.is_erlang) return in(kLinksLost, outcome.lost);
-  if (outcome.ending == Ending::unsafe_at_end || outcome.ending == Ending::stalled)
-    return in(outcome.ending == Ending::unsafe_at_end ? kTwoClusters : kUndecided);
-  const std::string downed = in(outcome.lost >= replay_.incident.members.size() ? kAllStop
-                                : outcome.lost == 0                             ? kNoneDowned
-                                                                                : kSomeDowned,
-                                outcome.lost);
-  return outcome.ending == Ending::unsafe_for_a_while ? in(kAndDoubled, downed) : downed;
+  const Incident& incident = replay_.incident;
+  return incident.system->outcome_text(outcome, incident.members.size()).in(language_);
 }
 
 std::vector<std::string> ReplayWording::endings(const WhatIf& row) const {
@@ -408,7 +390,7 @@ std::vector<std::string> ReplayWording::after_tables() const {
   std::vector<std::string> all;
   if (has_counts && (replay_.explanations.all.size() > 1 || replay_.best()->ties.size() > 1))
     all.push_back(in(kRunsShared));
-  if (!replay_.incident.is_erlang) all.push_back(in(kLeaseReached));
+  if (const Text& note = replay_.incident.system->words.below_tables; !note.empty()) all.push_back(in(note));
   all.push_back(review_hint());
   return all;
 }

@@ -77,7 +77,13 @@ enum class Kind : std::uint8_t {
   cannot_connect,
 };
 
+/// Such a line has Erlang's form of addresses. The readers need that before they know the system of the logs.
 constexpr bool is_erlang(Kind kind) { return kind >= Kind::timeout; }
+/// Such a line says that its writer has no connection to the peers any more.
+constexpr bool is_lost_connection(Kind kind) {
+  return kind == Kind::timeout || kind == Kind::closed || kind == Kind::node_down ||
+         kind == Kind::disconnects || kind == Kind::drops;
+}
 /// Such a line shows what the application suffers. It says nothing about the members.
 constexpr bool is_of_sharding(Kind kind) { return kind >= Kind::shards_wait && kind <= Kind::shard_fails; }
 /// Such a line repeats for as long as its cause lasts.

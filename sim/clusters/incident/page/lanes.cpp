@@ -131,8 +131,7 @@ class LaneMaker {
       end_band(event.time);
       if (is_removal || event.kind == Kind::reachable || event.kind == Kind::node_up)
         lost = set_difference(lost, event.peers);
-      else if (event.kind == Kind::unreachable ||
-               (logs::is_erlang(event.kind) && dot_words(event.kind) != nullptr))
+      else if (event.kind == Kind::unreachable || logs::is_lost_connection(event.kind))
         lost = set_union(lost, event.peers);
       if (event.kind != Kind::starts && event.kind != Kind::shuts_down && event.kind != Kind::exits) continue;
       is_up = event.kind == Kind::starts;
