@@ -52,8 +52,8 @@ if(NETSPLIT_FUZZ)
   file(GLOB fuzzed_sources CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/sim/base/*.cpp" "${PROJECT_SOURCE_DIR}/sim/scenario/json*.cpp"
        "${PROJECT_SOURCE_DIR}/sim/scenario/problem.cpp"
        "${PROJECT_SOURCE_DIR}/sim/clusters/config/*.cpp")
-  list(FILTER fuzzed_sources EXCLUDE REGEX "/settings_text\\.cpp$")
-  add_library(netsplit_fuzzed STATIC EXCLUDE_FROM_ALL ${fuzzed_sources})
+  list(FILTER fuzzed_sources EXCLUDE REGEX "/(settings_text|defaults)\\.cpp$")
+  add_library(netsplit_fuzzed STATIC EXCLUDE_FROM_ALL ${fuzzed_sources} fuzz/without_registry.cpp)
   target_link_libraries(netsplit_fuzzed PUBLIC netsplit_flags fmt::fmt PRIVATE nlohmann_json::nlohmann_json netsplit::file_libraries)
   target_compile_options(netsplit_fuzzed PUBLIC -fsanitize=fuzzer-no-link)
   set_target_properties(netsplit_fuzzed PROPERTIES UNITY_BUILD ${NETSPLIT_UNITY} UNITY_BUILD_BATCH_SIZE 0)

@@ -9,8 +9,10 @@
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
+#include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 #include "sim/clusters/config/known_keys.hpp"
+#include "sim/clusters/config/system_keys.hpp"
 
 namespace netsplit::config {
 namespace {
@@ -27,43 +29,48 @@ constexpr Text kUndefinedHint{"add --env NAME=VALUE, or name the file with the d
 
 /// Source: apache/pekko, reference.conf of the modules cluster and cluster-tools.
 constexpr AkkaKey kAkkaKeys[] = {
-    {kProviderKey, ValueKind::word, ""},
-    {kAutoDownKey, ValueKind::time_or_off, "off"},
-    {kStrategyKey, ValueKind::word, "keep-majority"},
-    {"split-brain-resolver.stable-after", ValueKind::time, "20s"},
-    {"split-brain-resolver.down-all-when-unstable", ValueKind::time_or_switch, "on"},
-    {"split-brain-resolver.keep-majority.role", ValueKind::word, ""},
-    {"split-brain-resolver.static-quorum.quorum-size", ValueKind::count, ""},
-    {"split-brain-resolver.static-quorum.role", ValueKind::word, ""},
-    {"split-brain-resolver.keep-oldest.down-if-alone", ValueKind::boolean, "on"},
-    {"split-brain-resolver.keep-oldest.role", ValueKind::word, ""},
-    {"split-brain-resolver.keep-referee.address", ValueKind::word, ""},
-    {"split-brain-resolver.keep-referee.down-all-if-less-than-nodes", ValueKind::count, "1"},
-    {"split-brain-resolver.lease-majority.lease-implementation", ValueKind::word, ""},
-    {"split-brain-resolver.lease-majority.acquire-lease-delay-for-minority", ValueKind::time, "2s"},
-    {"split-brain-resolver.lease-majority.release-after", ValueKind::time, "40s"},
-    {"split-brain-resolver.lease-majority.role", ValueKind::word, ""},
-    {"down-removal-margin", ValueKind::time_or_off, "off"},
-    {"failure-detector.heartbeat-interval", ValueKind::time, "1s"},
-    {"failure-detector.threshold", ValueKind::number, "8"},
-    {"failure-detector.max-sample-size", ValueKind::count, "1000"},
-    {"failure-detector.min-std-deviation", ValueKind::time, "100ms"},
-    {"failure-detector.acceptable-heartbeat-pause", ValueKind::time, "3s"},
-    {"failure-detector.expected-response-after", ValueKind::time, "1s"},
-    {"failure-detector.monitored-by-nr-of-members", ValueKind::count, "9"},
-    {"unreachable-nodes-reaper-interval", ValueKind::time, "1s"},
-    {"seed-node-timeout", ValueKind::time, "5s"},
-    {"retry-unsuccessful-join-after", ValueKind::time_or_off, "10s"},
-    {"shutdown-after-unsuccessful-join-seed-nodes", ValueKind::time_or_off, "off"},
-    {"periodic-tasks-initial-delay", ValueKind::time, "1s"},
-    {"gossip-interval", ValueKind::time, "1s"},
-    {"leader-actions-interval", ValueKind::time, "1s"},
-    {"allow-weakly-up-members", ValueKind::time_or_switch, "7s"},
-    {"min-nr-of-members", ValueKind::count, "1"},
-    {"quarantine-removed-node-after", ValueKind::time, "5s"},
-    {"prune-gossip-tombstones-after", ValueKind::time, "86400s"},
-    {"singleton.hand-over-retry-interval", ValueKind::time, "1s"},
-    {"singleton.min-number-of-hand-over-retries", ValueKind::count, "15"}};
+    {kProviderKey, ValueKind::word},
+    // The model has a time, because a scenario turns auto-down on by its strategy.
+    {.key = kAutoDownKey, .kind = ValueKind::time_or_off, .real_default = "off"},
+    {kStrategyKey, ValueKind::word},
+    {"split-brain-resolver.stable-after", ValueKind::time},
+    {"split-brain-resolver.down-all-when-unstable", ValueKind::time_or_switch},
+    {"split-brain-resolver.keep-majority.role", ValueKind::word},
+    {"split-brain-resolver.static-quorum.quorum-size", ValueKind::count},
+    {"split-brain-resolver.static-quorum.role", ValueKind::word},
+    {"split-brain-resolver.keep-oldest.down-if-alone", ValueKind::boolean,
+     "split-brain.strategy.keep-oldest.down-if-alone"},
+    {"split-brain-resolver.keep-oldest.role", ValueKind::word},
+    {"split-brain-resolver.keep-referee.address", ValueKind::word},
+    {"split-brain-resolver.keep-referee.down-all-if-less-than-nodes", ValueKind::count,
+     "split-brain.strategy.keep-referee.down-all-if-less-than-nodes"},
+    {"split-brain-resolver.lease-majority.lease-implementation", ValueKind::word},
+    {"split-brain-resolver.lease-majority.acquire-lease-delay-for-minority", ValueKind::time,
+     "split-brain.strategy.lease-majority.acquire-lease-delay-for-minority"},
+    {"split-brain-resolver.lease-majority.release-after", ValueKind::time,
+     "split-brain.strategy.lease-majority.release-after"},
+    {"split-brain-resolver.lease-majority.role", ValueKind::word},
+    {"down-removal-margin", ValueKind::time_or_off},
+    {"failure-detector.heartbeat-interval", ValueKind::time},
+    {"failure-detector.threshold", ValueKind::number},
+    {"failure-detector.max-sample-size", ValueKind::count},
+    {"failure-detector.min-std-deviation", ValueKind::time},
+    {"failure-detector.acceptable-heartbeat-pause", ValueKind::time},
+    {"failure-detector.expected-response-after", ValueKind::time},
+    {"failure-detector.monitored-by-nr-of-members", ValueKind::count},
+    {"unreachable-nodes-reaper-interval", ValueKind::time},
+    {"seed-node-timeout", ValueKind::time},
+    {"retry-unsuccessful-join-after", ValueKind::time_or_off},
+    {"shutdown-after-unsuccessful-join-seed-nodes", ValueKind::time_or_off},
+    {"periodic-tasks-initial-delay", ValueKind::time},
+    {"gossip-interval", ValueKind::time},
+    {"leader-actions-interval", ValueKind::time},
+    {"allow-weakly-up-members", ValueKind::time_or_switch},
+    {"min-nr-of-members", ValueKind::count},
+    {"quarantine-removed-node-after", ValueKind::time},
+    {"prune-gossip-tombstones-after", ValueKind::time},
+    {"singleton.hand-over-retry-interval", ValueKind::time},
+    {"singleton.min-number-of-hand-over-retries", ValueKind::count}};
 
 std::string_view last_key(std::string_view path) { return path.substr(path.rfind('.') + 1); }
 
@@ -202,6 +209,15 @@ class OtherKeys {
 };
 
 }  // namespace
+
+std::string AkkaKey::by_default() const {
+  if (!real_default.empty()) return std::string(real_default);
+  const std::string own(default_of(
+      parameter.empty() ? with_parameter_name(fmt::format("akka.cluster.{}", key)) : std::string(parameter)));
+  // A protocol has the time 0 for "off".
+  if (kind == ValueKind::time_or_off && hocon_duration(own) == Duration{0}) return "off";
+  return normal_value(own, kind).value_or("");
+}
 
 std::span<const AkkaKey> akka_keys() { return kAkkaKeys; }
 

@@ -18,8 +18,13 @@ struct AkkaKey {
   /// Below "akka.cluster".
   std::string_view key;
   ValueKind kind;
-  /// Pekko's default, in the form of normal_value(). Empty if there is none.
-  std::string_view by_default;
+  /// The name for default_of(). Empty if system_keys.cpp has it, or if the key has no default.
+  std::string_view parameter{};
+  /// Pekko's default, only where the parameter has another one on purpose.
+  std::string_view real_default{};
+
+  /// Returns Pekko's default, in the form of normal_value(). Empty if there is none.
+  std::string by_default() const;
 };
 
 inline constexpr std::string_view kProviderKey = "downing-provider-class",

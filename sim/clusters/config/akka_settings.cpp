@@ -300,10 +300,11 @@ class AkkaReader {
     if (!is_own) warn(kProviderKey, *find(kProviderKey), kSimilarProvider);
     else if (product.family == Family::akka_net) assume(say(kNetDiffers));
 
-    const std::string name = take(kStrategyKey).value_or("keep-majority");
+    const auto given = take(kStrategyKey);
+    const std::string name = given.value_or(find_akka_key(kStrategyKey)->by_default());
     if (name == "off" && !is_own) return;
-    if (find_akka_key(fmt::format("{}{}.role", kResolverKeys, name)) == nullptr && name != "down-all" &&
-        (name != "keep-referee" || is_own))
+    if (given && find_akka_key(fmt::format("{}{}.role", kResolverKeys, name)) == nullptr &&
+        name != "down-all" && (name != "keep-referee" || is_own))
       refuse_at(find(kStrategyKey)->origin, say(kWrongValue, "active-strategy", kStrategyNames));
     settings_.parameters.strategy = name;
   }
@@ -324,14 +325,14 @@ class AkkaReader {
     // The model always retries a join, so "off" becomes longer than any run.
     if (known.key == "retry-unsuccessful-join-after" && value == "off")
       parameters.values[parameter] = "86400s";
-    else if (*value == known.by_default) parameters.values.erase(parameter);
+    else if (*value == known.by_default()) parameters.values.erase(parameter);
     else parameters.values[parameter] = *value;
   }
 
   void read_strategy_key(const AkkaKey& known) {
     const auto value = take(known.key);
     const std::string name(known.key.substr(known.key.rfind('.') + 1));
-    if (!value || *value == known.by_default) return;
+    if (!value || *value == known.by_default()) return;
     if (name == "role") settings_.role = *value;
     else if (name == "address") settings_.referee = *value;
     else if (name == "lease-implementation") read_lease(*value);
@@ -403,17 +404,16 @@ class AkkaReader {
   void read_artery_limits(bool is_before_2_6) {
     const AkkaKey keys[] = {
         {is_before_2_6 ? "advanced.connection-timeout" : "advanced.tcp.connection-timeout", ValueKind::time,
-         "5s"},
-        {"advanced.outbound-restart-backoff", ValueKind::time, "1s"},
-        {"advanced.handshake-timeout", ValueKind::time, "20s"},
-        {"advanced.outbound-message-queue-size", ValueKind::count, "3072"},
-        {"advanced.outbound-control-queue-size", ValueKind::count, "20000"},
-        {"advanced.stop-quarantined-after-idle", ValueKind::time, "3s"},
-        {"advanced.stop-idle-outbound-after", ValueKind::time, "300s"}};
+         "membership.connection-timeout"},
+        {"advanced.outbound-restart-backoff", ValueKind::time, "membership.outbound-restart-backoff"},
+        {"advanced.handshake-timeout", ValueKind::time, "membership.handshake-timeout"},
+        {"advanced.outbound-message-queue-size", ValueKind::count, "membership.outbound-message-queue-size"},
+        {"advanced.outbound-control-queue-size", ValueKind::count, "membership.outbound-control-queue-size"},
+        {"advanced.stop-quarantined-after-idle", ValueKind::time, "membership.stop-quarantined-after-idle"},
+        {"advanced.stop-idle-outbound-after", ValueKind::time, "membership.stop-idle-outbound-after"}};
     for (const AkkaKey& known : keys)
-      if (const auto value = take_artery(known.key, known.kind); value && *value != known.by_default)
-        settings_.parameters.values[fmt::format("membership{}", known.key.substr(known.key.rfind('.')))] =
-            *value;
+      if (const auto value = take_artery(known.key, known.kind); value && *value != known.by_default())
+        settings_.parameters.values[std::string(known.parameter)] = *value;
   }
 
   void require_key(std::string_view strategy, std::string_view name, std::string_view example) {

@@ -46,10 +46,10 @@ void add_restart_changes(const Parameters& to, const Settings& from, std::vector
   if (now.strategy == kSeedNodes && wanted.strategy != kSeedNodes) changes.push_back({kSeedNodes, "[]"});
   for (const AkkaKey& known : kBootstrapKeys) {
     const std::string_view name = known.key.substr(known.key.rfind('.') + 1);
-    const std::string value = value_in(wanted.of_strategy, name, known.by_default);
+    const std::string value = value_in(wanted.of_strategy, name, known.by_default());
     const bool wakes_up =
         now.strategy != wanted.strategy && std::ranges::count(from.no_effect, known.key, &KeyNote::key) > 0;
-    if (wakes_up || value != value_in(now.of_strategy, name, known.by_default))
+    if (wakes_up || value != value_in(now.of_strategy, name, known.by_default()))
       changes.push_back({std::string(known.key), value});
   }
   if (to.seconds(kMinReady, 0) > from.parameters.seconds(kMinReady, 0))
@@ -76,7 +76,7 @@ std::string Change::text() const {
 
 Parameters with_value(Parameters parameters, const std::string& parameter, const std::string& value) {
   const AkkaKey* const known = find_akka_key(cluster_key_of(parameter).value_or(""));
-  if (known != nullptr && known->by_default == value) parameters.values.erase(parameter);
+  if (known != nullptr && known->by_default() == value) parameters.values.erase(parameter);
   else parameters.values[parameter] = value;
   return parameters;
 }
@@ -115,9 +115,9 @@ std::vector<Change> changes_to(const Parameters& to, const Settings& from) {
   for (const AkkaKey& known : akka_keys()) {
     const auto value = [&](const Parameters& of) {
       return known.key.starts_with(of_strategy)
-                 ? value_in(of.of_strategy, known.key.substr(of_strategy.size()), known.by_default)
+                 ? value_in(of.of_strategy, known.key.substr(of_strategy.size()), known.by_default())
                  : value_in(of.values, with_parameter_name(fmt::format("akka.cluster.{}", known.key)),
-                            known.by_default);
+                            known.by_default());
     };
     // A key that has no effect now would act once the resolver or the strategy is on.
     const bool wakes_up =

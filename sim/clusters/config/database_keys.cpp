@@ -6,6 +6,7 @@
 
 #include "sim/base/quantity.hpp"
 #include "sim/clusters/config/database_settings.hpp"
+#include "sim/clusters/config/defaults.hpp"
 
 namespace netsplit::config {
 namespace {
@@ -13,42 +14,49 @@ namespace {
 using KeyKind = DatabaseKey::Kind;
 
 constexpr DatabaseKey kDatabaseKeys[] = {
-    {Family::patroni, "ttl", "patroni.ttl", KeyKind::seconds, "30s", 1},
-    {Family::patroni, "loop_wait", "patroni.loop-wait", KeyKind::seconds, "10s", 1},
-    {Family::patroni, "retry_timeout", "patroni.retry-timeout", KeyKind::seconds, "10s", 1},
-    {Family::patroni, "primary_start_timeout", "patroni.primary-start-timeout", KeyKind::seconds, "300s"},
-    {Family::patroni, "maximum_lag_on_failover", "patroni.maximum-lag-on-failover", KeyKind::bytes,
-     "1048576B"},
-    {Family::patroni, "synchronous_mode", kSynchronousMode, KeyKind::synchronous, "false"},
-    {Family::patroni, "synchronous_mode_strict", "patroni.synchronous-mode-strict", KeyKind::flag, "false"},
-    {Family::patroni, "synchronous_node_count", "patroni.synchronous-node-count", KeyKind::count, "1", 1},
-    {Family::patroni, "failsafe_mode", "patroni.failsafe-mode", KeyKind::flag, "false"},
-    {Family::patroni, "postgresql.use_pg_rewind", "patroni.use-pg-rewind", KeyKind::flag, "false"},
-    {Family::patroni, "postgresql.parameters.synchronous_commit", kSynchronousCommit, KeyKind::commit,
-     "true"},
-    {Family::patroni, "watchdog.mode", "patroni.watchdog", KeyKind::watchdog, "false"},
-    {Family::repmgr, "failover", "repmgr.failover", KeyKind::mode, "manual"},
-    {Family::repmgr, "monitor_interval_secs", "repmgr.monitor-interval-secs", KeyKind::seconds, "2s", 1},
-    {Family::repmgr, "connect_timeout", "repmgr.connect-timeout", KeyKind::seconds, "2s", 1},
-    {Family::repmgr, "reconnect_attempts", "repmgr.reconnect-attempts", KeyKind::count, "6"},
-    {Family::repmgr, "reconnect_interval", "repmgr.reconnect-interval", KeyKind::seconds, "10s"},
-    {Family::repmgr, "primary_visibility_consensus", "repmgr.primary-visibility-consensus", KeyKind::flag,
-     "false"},
-    {Family::repmgr, "child_nodes_connected_min_count", kRepmgrFence, KeyKind::count, "0"},
+    {Family::patroni, "ttl", "patroni.ttl", KeyKind::seconds, 1},
+    {Family::patroni, "loop_wait", "patroni.loop-wait", KeyKind::seconds, 1},
+    {Family::patroni, "retry_timeout", "patroni.retry-timeout", KeyKind::seconds, 1},
+    {Family::patroni, "primary_start_timeout", "patroni.primary-start-timeout", KeyKind::seconds},
+    {Family::patroni, "maximum_lag_on_failover", "patroni.maximum-lag-on-failover", KeyKind::bytes},
+    {Family::patroni, "synchronous_mode", kSynchronousMode, KeyKind::synchronous},
+    {Family::patroni, "synchronous_mode_strict", "patroni.synchronous-mode-strict", KeyKind::flag},
+    {Family::patroni, "synchronous_node_count", "patroni.synchronous-node-count", KeyKind::count, 1},
+    {Family::patroni, "failsafe_mode", "patroni.failsafe-mode", KeyKind::flag},
+    {Family::patroni, "postgresql.use_pg_rewind", "patroni.use-pg-rewind", KeyKind::flag},
+    {Family::patroni, "postgresql.parameters.synchronous_commit", kSynchronousCommit, KeyKind::commit},
+    {Family::patroni, "watchdog.mode", "patroni.watchdog", KeyKind::watchdog},
+    {Family::repmgr, "failover", "repmgr.failover", KeyKind::mode},
+    {Family::repmgr, "monitor_interval_secs", "repmgr.monitor-interval-secs", KeyKind::seconds, 1},
+    {Family::repmgr, "connect_timeout", "repmgr.connect-timeout", KeyKind::seconds, 1},
+    {Family::repmgr, "reconnect_attempts", "repmgr.reconnect-attempts", KeyKind::count},
+    {Family::repmgr, "reconnect_interval", "repmgr.reconnect-interval", KeyKind::seconds},
+    {Family::repmgr, "primary_visibility_consensus", "repmgr.primary-visibility-consensus", KeyKind::flag},
+    {Family::repmgr, "child_nodes_connected_min_count", kRepmgrFence, KeyKind::count},
     {Family::repmgr, "child_nodes_disconnect_timeout", "repmgr.child-nodes-disconnect-timeout",
-     KeyKind::seconds, "30s"},
-    {Family::redis, "quorum", "sentinel.quorum", KeyKind::count, "", 1},
+     KeyKind::seconds},
+    {.family = Family::redis,
+     .key = "quorum",
+     .parameter = "sentinel.quorum",
+     .kind = KeyKind::count,
+     .least = 1,
+     .is_required = true},
     {Family::redis, "down-after-milliseconds", "sentinel.down-after-milliseconds", KeyKind::milliseconds,
-     "30s", 100},
-    {Family::redis, "failover-timeout", "sentinel.failover-timeout", KeyKind::milliseconds, "180s", 100},
-    {Family::redis, "min-replicas-to-write", "primary-replica.min-replicas-to-write", KeyKind::count, "0"},
-    {Family::redis, "min-replicas-max-lag", "primary-replica.min-replicas-max-lag", KeyKind::seconds, "10s"},
-    {Family::redis, "appendonly", "primary-replica.appendonly", KeyKind::flag, "true"}};
+     100},
+    {Family::redis, "failover-timeout", "sentinel.failover-timeout", KeyKind::milliseconds, 100},
+    {Family::redis, "min-replicas-to-write", "primary-replica.min-replicas-to-write", KeyKind::count},
+    {Family::redis, "min-replicas-max-lag", "primary-replica.min-replicas-max-lag", KeyKind::seconds},
+    // The protocol also models PostgreSQL and MySQL, which keep their data.
+    {.family = Family::redis,
+     .key = "appendonly",
+     .parameter = "primary-replica.appendonly",
+     .kind = KeyKind::flag,
+     .real_default = "false"}};
 
 /// The value of a key as its file writes it.
 std::string spelled(const DatabaseKey& key, const Values& values) {
   const auto own = values.find(key.parameter);
-  std::string value(own == values.end() ? key.usual : own->second);
+  std::string value(own == values.end() ? key.usual() : own->second);
   const auto in_units = [&](Unit unit, std::int64_t size) {
     const auto read = parse_quantity(value, {unit, false});
     const auto* const quantity = std::get_if<Quantity>(&read);
@@ -83,7 +91,7 @@ std::string_view place_of(const DatabaseKey& key) {
 
 /// No count turns the fence of repmgrd off.
 Change change_of(const DatabaseKey& key, const Values& to) {
-  if (key.parameter == kRepmgrFence && spelled(key, to) == key.usual)
+  if (key.parameter == kRepmgrFence && spelled(key, to) == key.usual())
     return {"child_nodes_disconnect_command", "''"};
   return {std::string(key.key), spelled(key, to)};
 }
@@ -117,6 +125,10 @@ std::vector<std::string> conf_lines(const DatabaseKey& key, const Change& change
 }
 
 }  // namespace
+
+std::string_view DatabaseKey::usual() const {
+  return is_required ? std::string_view{} : default_of(parameter);
+}
 
 std::span<const DatabaseKey> database_keys() { return kDatabaseKeys; }
 

@@ -150,13 +150,18 @@ void DatabaseEntries::note_other(const Lookup& lookup, const Entry& entry) {
 Settings DatabaseEntries::finish(const std::function<Lookup(const std::string&)>& lookup_of) {
   settings.assumed.insert(settings.assumed.begin(), say(kAllAlike));
   Values& values = settings.parameters.values;
-  for (const DatabaseKey& key : database_keys())
-    if (const Entry* const entry = find(key.key); entry != nullptr && key.family == settings.product.family) {
-      values[std::string(key.parameter)] = parameter_value(key, *entry);
-      if (key.kind == DatabaseKey::Kind::synchronous && entry->value == "quorum")
-        values[kQuorumCommit] = "true";
-      settings.read.push_back({std::string(key.key), entry->origin, entry->value});
+  for (const DatabaseKey& key : database_keys()) {
+    if (key.family != settings.product.family) continue;
+    const Entry* const entry = find(key.key);
+    if (entry == nullptr) {
+      if (!key.real_default.empty() && !lacks_file) values[std::string(key.parameter)] = key.real_default;
+      continue;
     }
+    values[std::string(key.parameter)] = parameter_value(key, *entry);
+    if (key.kind == DatabaseKey::Kind::synchronous && entry->value == "quorum")
+      values[kQuorumCommit] = "true";
+    settings.read.push_back({std::string(key.key), entry->origin, entry->value});
+  }
   for (const auto& [key, entry] : entries_)
     if (!is_modelled(key)) note_other(lookup_of(key), entry);
   values = without_defaults(values);

@@ -52,6 +52,8 @@ class DatabaseEntries {
   Settings finish(const std::function<Lookup(const std::string&)>& lookup_of);
 
   Settings settings;
+  /// The user has left out a file with modelled keys, so a missing key need not have its real default.
+  bool lacks_file = false;
 
  private:
   void note_other(const Lookup& lookup, const Entry& entry);

@@ -67,9 +67,17 @@ struct DatabaseKey {
   Family family;
   std::string_view key, parameter;
   Kind kind;
-  /// The default of the parameter.
-  std::string_view usual;
+  /// The smallest number that a file may have.
   std::int64_t least = 0;
+  /// The real program has no default, so the key's line is always written.
+  bool is_required = false;
+  /// The real program's default as a value of the parameter, only where the parameter has another one on
+  /// purpose. It applies if the files lack the key.
+  std::string_view real_default{};
+
+  /// The value for which Parameters::values has no entry: the default of the parameter. Empty for a required
+  /// key.
+  std::string_view usual() const;
 };
 std::span<const DatabaseKey> database_keys();
 

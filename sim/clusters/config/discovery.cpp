@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 #include "sim/scenario/overrides.hpp"
 
@@ -50,7 +51,7 @@ void read_discovery(const Hocon& all, const TakeKey& take, std::set<std::string>
     if (const Hocon* const idle = all.find(root + key); idle != nullptr && settings.discovery == kSeedNodes) {
       handled.insert(root + key);
       settings.no_effect.push_back({key, idle->origin, "", say(kSeedsWin)});
-    } else if (const auto value = take(root + key, key, known.kind); value && value != known.by_default) {
+    } else if (const auto value = take(root + key, key, known.kind); value && value != known.by_default()) {
       bootstrap.of_strategy[key.substr(key.rfind('.') + 1)] = *value;
     }
   }
@@ -79,8 +80,8 @@ void read_singleton_lease(const Hocon& all, const TakeKey& take, Settings& setti
   const std::string path = root.substr(0, root.rfind('.') + 1) + block;
   read(path + ".heartbeat-timeout", "heartbeat-timeout");
   // The Kubernetes lease renews ten times within its timeout, but at most every 5 s.
-  if (const double timeout = settings.parameters.seconds("singleton.lease-heartbeat-timeout", 120);
-      timeout != 120)
+  constexpr std::string_view kTimeout = "singleton.lease-heartbeat-timeout";
+  if (const double timeout = settings.parameters.seconds(kTimeout); timeout != default_seconds(kTimeout))
     values["singleton.lease-heartbeat-interval"] = fmt::format("{:.0f}ms", std::max(timeout * 100, 5000.0));
   read(path + ".heartbeat-interval", "heartbeat-interval");
   read(path + ".lease-operation-timeout", "operation-timeout");

@@ -12,11 +12,14 @@ inline constexpr const char *kSeedNodes = "seed-nodes", *kBootstrap = "bootstrap
 /// The keys are below "akka". Their last parts are the parameters of `bootstrap`.
 /// Source: apache/pekko-management, reference.conf of management-cluster-bootstrap.
 inline constexpr AkkaKey kBootstrapKeys[] = {
-    {"management.cluster.bootstrap.contact-point-discovery.required-contact-point-nr", ValueKind::count, "2"},
-    {"management.cluster.bootstrap.contact-point-discovery.stable-margin", ValueKind::time, "5s"},
+    {"management.cluster.bootstrap.contact-point-discovery.required-contact-point-nr", ValueKind::count,
+     "membership.discovery.bootstrap.required-contact-point-nr"},
+    {"management.cluster.bootstrap.contact-point-discovery.stable-margin", ValueKind::time,
+     "membership.discovery.bootstrap.stable-margin"},
     {"management.cluster.bootstrap.contact-point-discovery.contact-with-all-contact-points",
-     ValueKind::boolean, "on"},
-    {"management.cluster.bootstrap.new-cluster-enabled", ValueKind::boolean, "on"}};
+     ValueKind::boolean, "membership.discovery.bootstrap.contact-with-all-contact-points"},
+    {"management.cluster.bootstrap.new-cluster-enabled", ValueKind::boolean,
+     "membership.discovery.bootstrap.new-cluster-enabled"}};
 
 /// Splits "static-quorum(quorum-size=3)", or any other choice, into `strategy` and `of_strategy`.
 Parameters split_choice(std::string_view value);

@@ -176,10 +176,10 @@ class RedisReader {
     if (settings.root.empty()) settings.root = "mymaster";
     const Origin last{files.back().source.path};
     if (server_files.empty() && entries_.find("appendonly") == nullptr) {
+      entries_.lacks_file = true;
       settings.warnings.add(warning_at(last, say(kOtherFile)));
       settings.add_unread(kWholeFile, last, say(kOtherFile));
     } else if (!entries_.is_on("appendonly")) {
-      settings.parameters.values["primary-replica.appendonly"] = "false";
       if (const auto* const save = entries_.find("save"); save != nullptr && save->value.empty())
         settings.read.push_back({"save", save->origin, "\"\""});
       else

@@ -6,6 +6,7 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
+#include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 #include "sim/clusters/config/sources.hpp"
 
@@ -37,7 +38,7 @@ std::vector<std::string> Parameters::sets(std::string_view referee) const {
   Values others = values;
   if (!strategy.empty()) {
     all.push_back("split-brain.strategy=" + strategy_value(referee));
-    others.emplace(kStableAfter, "20s");
+    others.emplace(kStableAfter, default_of(kStableAfter));
   }
   for (const auto& [parameter, value] : others) all.push_back(fmt::format("{}={}", parameter, value));
   return all;
@@ -51,9 +52,14 @@ double Parameters::seconds(std::string_view parameter, double by_default) const 
   return by_default;
 }
 
-double Parameters::number(std::string_view parameter, double by_default) const {
+double Parameters::seconds(std::string_view parameter) const {
+  return seconds(parameter, default_seconds(parameter));
+}
+
+double Parameters::number(std::string_view parameter) const {
   const auto found = values.find(parameter);
-  return found == values.end() ? by_default : parse_number<double>(found->second).value_or(by_default);
+  const auto own = found == values.end() ? std::nullopt : parse_number<double>(found->second);
+  return own ? *own : default_number(parameter);
 }
 
 void Settings::add_unread(std::string key, const Origin& origin, UserText remark) {

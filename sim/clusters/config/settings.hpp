@@ -36,10 +36,12 @@ struct Parameters {
   std::string strategy_value(std::string_view referee) const;
   /// All of them as for --set.
   std::vector<std::string> sets(std::string_view referee) const;
-  /// Returns a parameter that is a time, in seconds.
+  /// Returns a parameter that is a time, in seconds. If it is left out, the protocol's default counts.
+  double seconds(std::string_view parameter) const;
+  /// The same with another default.
   double seconds(std::string_view parameter, double by_default) const;
-  /// Returns a parameter that is a plain number.
-  double number(std::string_view parameter, double by_default) const;
+  /// Returns a parameter that is a plain number, or the protocol's default.
+  double number(std::string_view parameter) const;
   bool has_resolver() const { return !strategy.empty() && strategy != "none" && strategy != "auto-down"; }
   friend bool operator==(const Parameters&, const Parameters&) = default;
 };

@@ -6,6 +6,7 @@
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/akka_keys.hpp"
 #include "sim/clusters/config/changes.hpp"
+#include "sim/clusters/config/defaults.hpp"
 
 namespace netsplit::incident {
 namespace {
@@ -55,7 +56,7 @@ config::Values apply_logged(const Incident& incident, const logs::Logs& logs, bo
   // A line has the time that "on" stands for.
   const config::Parameters logged{.values = stated};
   if (const char* unstable = "split-brain.down-all-when-unstable";
-      logged.seconds(unstable, 0) == std::max(4.0, logged.seconds(config::kStableAfter, 20) * 0.75))
+      logged.seconds(unstable, 0) == std::max(4.0, logged.seconds(config::kStableAfter) * 0.75))
     stated[unstable] =
         model.parameters.seconds(unstable, 0) == logged.seconds(unstable, 0) ? stated[unstable] : "on";
   for (const auto& [parameter, value] : stated) {
@@ -97,7 +98,8 @@ void add_guessed_waits(Model model, const Incident& incident, std::vector<Model>
   const auto wait = logged_wait(incident);
   const bool is_auto_down = model.parameters.strategy == "auto-down";
   if (!is_auto_down) models.push_back(model);
-  if (!is_auto_down && (!wait || std::abs(*wait - 20) <= 1)) return;
+  if (!is_auto_down && (!wait || std::abs(*wait - config::default_seconds(config::kStableAfter)) <= 1))
+    return;
   const std::string value = fmt::format("{}s", wait.value_or(10));
   (is_auto_down ? model.parameters.of_strategy[std::string(config::kAutoDownKey)]
                 : model.parameters.values[config::kStableAfter]) = value;

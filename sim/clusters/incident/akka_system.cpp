@@ -7,6 +7,7 @@
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/config/changes.hpp"
+#include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/incident/akka_models.hpp"
 #include "sim/clusters/incident/system.hpp"
 
@@ -37,16 +38,16 @@ constexpr const char *kHeartbeatPause = "phi-accrual.acceptable-heartbeat-pause"
 
 double akka_detection(const config::Parameters& parameters) {
   // phi reaches the threshold at about so many standard deviations: 5.2 for 8.
-  const double deviations = math::sqrt(4.6 * parameters.number("phi-accrual.threshold", 8)) - 0.85;
-  return parameters.seconds(kHeartbeatPause, 3) +
-         deviations * parameters.seconds("phi-accrual.min-std-deviation", 0.1) +
-         (parameters.seconds(kHeartbeatInterval, 1) +
-          parameters.seconds("phi-accrual.unreachable-nodes-reaper-interval", 1)) /
+  const double deviations = math::sqrt(4.6 * parameters.number("phi-accrual.threshold")) - 0.85;
+  return parameters.seconds(kHeartbeatPause) +
+         deviations * parameters.seconds("phi-accrual.min-std-deviation") +
+         (parameters.seconds(kHeartbeatInterval) +
+          parameters.seconds("phi-accrual.unreachable-nodes-reaper-interval")) /
              2;
 }
 
 double akka_slack(const config::Parameters& parameters) {
-  return 0.5 + std::max(1.0, parameters.seconds(kHeartbeatInterval, 1));
+  return 0.5 + std::max(1.0, parameters.seconds(kHeartbeatInterval));
 }
 
 Json akka_layers(const ScenarioWriter& writer, const Incident& incident, const Model& model) {
@@ -72,13 +73,14 @@ std::vector<OtherSettings> other_akka_settings(const Incident& incident, const M
   std::vector<OtherSettings> all;
   // TCP can stay silent for as long again as a cut has lasted.
   if (own.has_resolver())
-    all = with_longer(own, {config::kStableAfter,
-                            model.patience(),
-                            {20.0, 2 * model.patience(), longest, 2 * longest},
-                            kSlowerFailover});
+    all = with_longer(
+        own, {config::kStableAfter,
+              model.patience(),
+              {config::default_seconds(config::kStableAfter), 2 * model.patience(), longest, 2 * longest},
+              kSlowerFailover});
   if (longest <= kLongestHeartbeatPause)
     for (OtherSettings& other :
-         with_longer(own, {kHeartbeatPause, own.seconds(kHeartbeatPause, 3), {longest}, kSlowerFailover}))
+         with_longer(own, {kHeartbeatPause, own.seconds(kHeartbeatPause), {longest}, kSlowerFailover}))
       all.push_back(std::move(other));
   for (const config::Parameters& reset : config::single_resets(own, incident.members.size()))
     if (reset.of_strategy != own.of_strategy) all.push_back({reset});

@@ -32,11 +32,11 @@ constexpr Text kSeveralWriters{
     "Varios nodos escribieron estas líneas, y Erlang no nombra al autor. Exporte el nombre del pod, o un archivo por nodo."};
 
 double erlang_detection(const config::Parameters& parameters) {
-  return parameters.seconds(config::kTickTime, 60);
+  return parameters.seconds(config::kTickTime);
 }
 
 double erlang_slack(const config::Parameters& parameters) {
-  return 1 + erlang_detection(parameters) / parameters.number("beam.net-tickintensity", 4);
+  return 1 + erlang_detection(parameters) / parameters.number("beam.net-tickintensity");
 }
 
 /// Whether `global` has closed a connection to prevent overlapping partitions.

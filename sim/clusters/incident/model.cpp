@@ -22,7 +22,7 @@ double Model::detection() const { return system->detection(parameters); }
 double Model::slack() const { return system->slack(parameters); }
 
 double Model::patience() const {
-  return parameters.seconds(config::kAutoDownKey, parameters.seconds(config::kStableAfter, 20));
+  return parameters.seconds(config::kAutoDownKey, parameters.seconds(config::kStableAfter));
 }
 
 std::vector<Model> models_for(const Incident& incident, const logs::Logs& logs,

@@ -64,8 +64,7 @@ ScenarioWriter::ScenarioWriter(const Incident& incident, const Model& model, con
     for (std::size_t n = 0; n < names_.size(); ++n) names_[n] = fmt::format("n{}", n + 1);
   for (const Fault& fault : faults) zero_ = std::min(zero_, fault.spans.front().start);
   // The cluster forms, and the failure detector learns the interval of the heartbeats.
-  zero_ =
-      std::floor(zero_ - std::max(30.0, 25 * model.parameters.seconds("phi-accrual.heartbeat-interval", 1)));
+  zero_ = std::floor(zero_ - std::max(30.0, 25 * model.parameters.seconds("phi-accrual.heartbeat-interval")));
 }
 
 std::string ScenarioWriter::moment(double time) const { return length_text(time - zero_); }
@@ -113,7 +112,7 @@ Json ScenarioWriter::groups() const {
   if (model_.parameters.strategy == "lease-majority") {
     const Json lease{
         {"lease",
-         {{"heartbeat-timeout", length_text(model_.parameters.seconds("lease.heartbeat-timeout", 120))}}}};
+         {{"heartbeat-timeout", length_text(model_.parameters.seconds("lease.heartbeat-timeout"))}}}};
     groups.add("lease", {{"names", "lease1"}, {"stack", Json::array({lease})}});
   }
   return groups;

@@ -27,10 +27,10 @@ void check_steps(const Change& change, Family family) {
 
 TEST_CASE("each modelled key of a database has a change, a check and an undo, in both directions") {
   for (const DatabaseKey& key : database_keys()) {
-    const bool is_switch = key.usual == "true" || key.usual == "false";
+    const bool is_switch = key.usual() == "true" || key.usual() == "false";
     const std::string other = key.kind == DatabaseKey::Kind::mode ? "automatic"
-                              : !is_switch                        ? (key.usual.ends_with('s') ? "7s" : "7")
-                              : key.usual == "true"               ? "false"
+                              : !is_switch                        ? (key.usual().ends_with('s') ? "7s" : "7")
+                              : key.usual() == "true"             ? "false"
                                                                   : "true";
     const Values changed{{std::string(key.parameter), other}};
     check_steps(database_changes_to(changed, {}).at(0), key.family);
