@@ -124,7 +124,7 @@ void add_unread_file(const std::string& path, Settings& settings) {
   constexpr Text kPartlyRead{"netsplit does not read all settings of this chart, operator or template",
                              "netsplit no lee todos los ajustes de este chart, operador o plantilla"};
   const std::size_t before = settings.unread.size();
-  settings.add_unread(kWholeFile, {path}, say(kPartlyRead));
+  settings.add_unread(WholeFile{}, {path}, say(kPartlyRead));
   if (settings.unread.size() > before)
     settings.warnings.add(warning_at({path}, say(kPartlyRead), live_settings_hint(settings.product.family)));
 }

@@ -44,8 +44,6 @@ inline constexpr Text kWrapperUnread{
     "netsplit no encuentra aquí ajustes que pueda leer. No evalúa charts, operadores ni plantillas"};
 /// Names the command that prints the settings of a running cluster.
 UserText live_settings_hint(Family family);
-/// In Settings::unread, this key stands for the settings that a file lacks or hides.
-inline constexpr const char* kWholeFile = "*";
 /// Lists a whole file as not understood, and warns with that hint.
 void add_unread_file(const std::string& path, Settings& settings);
 

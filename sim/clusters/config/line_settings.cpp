@@ -178,7 +178,7 @@ class RedisReader {
     if (server_files.empty() && entries_.find("appendonly") == nullptr) {
       entries_.lacks_file = true;
       settings.warnings.add(warning_at(last, say(kOtherFile)));
-      settings.add_unread(kWholeFile, last, say(kOtherFile));
+      settings.add_unread(WholeFile{}, last, say(kOtherFile));
     } else if (!entries_.is_on("appendonly")) {
       if (const auto* const save = entries_.find("save"); save != nullptr && save->value.empty())
         settings.read.push_back({"save", save->origin, "\"\""});

@@ -62,17 +62,18 @@ double Parameters::number(std::string_view parameter) const {
   return own ? *own : default_number(parameter);
 }
 
-void Settings::add_unread(std::string key, const Origin& origin, UserText remark) {
+void Settings::add_unread(UnreadNote::Part part, const Origin& origin, UserText remark) {
   constexpr std::size_t kLongestKey = 100, kMostUnread = 1000;
   const auto is_odd = [](char c) {
     return !is_letter(c) && !is_digit(c) && std::string_view("-_.*+").find(c) == std::string_view::npos;
   };
-  const bool is_hidden = key.size() > kLongestKey || std::ranges::any_of(key, is_odd);
-  if (is_hidden) key = "…";
-  if (unread.size() < kMostUnread && std::ranges::none_of(unread, [&](const KeyNote& note) {
-        return note.key == key && note.origin.file == origin.file;
+  if (auto* const key = std::get_if<std::string>(&part);
+      key != nullptr && (key->size() > kLongestKey || std::ranges::any_of(*key, is_odd)))
+    *key = "…";
+  if (unread.size() < kMostUnread && std::ranges::none_of(unread, [&](const UnreadNote& note) {
+        return note.part == part && note.origin.file == origin.file;
       }))
-    unread.push_back({std::move(key), origin, "", std::move(remark)});
+    unread.push_back({std::move(part), origin, std::move(remark)});
 }
 
 Settings read_settings(const SettingsRequest& request) {
@@ -120,10 +121,10 @@ Settings read_settings(const SettingsRequest& request) {
     if (is_database) add_unread_file(path, settings);
   if (settings.product.is_erlang() != is_erlang)
     throw BadInput("--product", say(kOtherProduct, settings.product.name()));
-  for (std::vector<KeyNote>* notes :
-       {&settings.read, &settings.not_modelled, &settings.no_effect, &settings.unread})
-    std::ranges::stable_sort(
-        *notes, {}, [](const KeyNote& note) { return std::tie(note.origin.file, note.origin.line); });
+  const auto by_place = [](const auto& note) { return std::tie(note.origin.file, note.origin.line); };
+  for (std::vector<KeyNote>* notes : {&settings.read, &settings.not_modelled, &settings.no_effect})
+    std::ranges::stable_sort(*notes, {}, by_place);
+  std::ranges::stable_sort(settings.unread, {}, by_place);
   return settings;
 }
 

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 
 #include "sim/clusters/config/field_names.hpp"
@@ -55,6 +56,20 @@ struct KeyNote {
   UserText remark{};
 };
 
+/// Stands for the settings that a file or a folder lacks or hides, whose keys are unknown.
+struct WholeFile {
+  friend bool operator==(WholeFile, WholeFile) = default;
+};
+
+/// A part of the files that can change the result, and that the runs leave out.
+struct UnreadNote {
+  /// A key as in KeyNote, or the file of `origin`.
+  using Part = std::variant<std::string, WholeFile>;
+  Part part;
+  Origin origin;
+  UserText remark{};
+};
+
 /// A file that the user has named.
 struct FileNote {
   std::string path;
@@ -88,9 +103,9 @@ struct Settings {
   std::string discovery{};
   /// 0 if their number is not known.
   std::size_t seed_nodes = 0;
-  /// The keys and files that can change the result, and that the runs leave out. A review with such an entry
-  /// gives no pass. A key may also be in `not_modelled` or `no_effect`.
-  std::vector<KeyNote> unread{};
+  /// A review with such an entry gives no pass. A key may also be in `not_modelled` or `no_effect`. No two
+  /// entries have the same part and file.
+  std::vector<UnreadNote> unread{};
   /// The servers of a database, and its members of etcd or its sentinels, if the files give their number.
   struct Count {
     std::size_t number = 0;
@@ -100,9 +115,9 @@ struct Settings {
   /// The data centre of a cluster that has several. Its name may be empty.
   std::optional<std::string> data_centre{};
 
-  /// Adds an entry to `unread`, unless it has that key already. A very long or odd key is not printed,
+  /// Adds an entry to `unread`, unless it has that part already. A very long or odd key is not printed,
   /// because it may be a part of a password.
-  void add_unread(std::string key, const Origin& origin, UserText remark = {});
+  void add_unread(UnreadNote::Part part, const Origin& origin, UserText remark = {});
 };
 
 struct SettingsRequest {

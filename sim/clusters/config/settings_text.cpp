@@ -10,15 +10,29 @@
 namespace netsplit::config {
 namespace {
 
+/// Lists and JSON print `*` as the key of a whole file.
+std::vector<KeyNote> unread_notes(const Settings& settings) {
+  std::vector<KeyNote> notes;
+  notes.reserve(settings.unread.size());
+  for (const UnreadNote& note : settings.unread) {
+    const auto* const key = std::get_if<std::string>(&note.part);
+    notes.push_back({key == nullptr ? "*" : *key, note.origin, "", note.remark});
+  }
+  return notes;
+}
+
 struct KeyList {
-  std::vector<KeyNote> Settings::* notes;
+  std::vector<KeyNote> notes;
   const char* name;
   Text heading;
 };
-constexpr KeyList kKeyLists[] = {{&Settings::unread, "not-understood", {"Not understood", "Sin entender"}},
-                                 {&Settings::no_effect, "no-effect", {"Without effect", "Sin efecto"}},
-                                 {&Settings::read, "read", {"Read", "Leído"}},
-                                 {&Settings::not_modelled, "not-modelled", {"Not modelled", "Sin modelar"}}};
+
+std::vector<KeyList> lists_of(const Settings& settings, std::vector<KeyNote> not_modelled) {
+  return {{unread_notes(settings), "not-understood", {"Not understood", "Sin entender"}},
+          {settings.no_effect, "no-effect", {"Without effect", "Sin efecto"}},
+          {settings.read, "read", {"Read", "Leído"}},
+          {std::move(not_modelled), "not-modelled", {"Not modelled", "Sin modelar"}}};
+}
 
 constexpr Text kFilesHeading{"Files", "Archivos"};
 constexpr Text kFileLine{"{0}: {1}; {2} {2:key|keys} used", "{0}: {1}; {2} {2:clave usada|claves usadas}"};
@@ -60,14 +74,18 @@ KeyLists key_lists(const Settings& settings, Language language) {
   for (const FileNote& file : files_of(settings))
     files.push_back(format(language, kFileLine, file.path, file.read_as, keys_from(file, settings)));
   KeyLists lists{{format(language, kFilesHeading), files}};
-  for (const KeyList& list : kKeyLists) {
+  // The text lists a key only once.
+  std::vector<KeyNote> not_modelled = settings.not_modelled;
+  std::erase_if(not_modelled, [&](const KeyNote& note) {
+    return std::ranges::count(settings.unread, UnreadNote::Part{note.key}, &UnreadNote::part) > 0;
+  });
+  for (const KeyList& list : lists_of(settings, std::move(not_modelled))) {
     std::vector<std::string> items;
-    for (const KeyNote& note : settings.*list.notes)
-      if (list.notes != &Settings::not_modelled ||
-          std::ranges::count(settings.unread, note.key, &KeyNote::key) == 0)
-        items.push_back(fmt::format("{}{}{} ({}){}{}", note.key, note.value.empty() ? "" : " = ",
-                                    cut_short(note.value, 100), place_text(note.origin),
-                                    note.remark.empty() ? "" : ": ", note.remark.in(language)));
+    items.reserve(list.notes.size());
+    for (const KeyNote& note : list.notes)
+      items.push_back(fmt::format("{}{}{} ({}){}{}", note.key, note.value.empty() ? "" : " = ",
+                                  cut_short(note.value, 100), place_text(note.origin),
+                                  note.remark.empty() ? "" : ": ", note.remark.in(language)));
     lists.emplace_back(list.heading.in(language), items);
   }
   return lists;
@@ -85,9 +103,9 @@ Json to_json(const Settings& settings, Language language) {
             {"parameters", settings.parameters.sets("a")},
             {"warnings", Json::array()}};
   for (const Problem& warning : settings.warnings.sorted()) json["warnings"].push(warning.to_text(language));
-  for (const KeyList& list : kKeyLists) {
+  for (const KeyList& list : lists_of(settings, settings.not_modelled)) {
     Json notes = Json::array();
-    for (const KeyNote& note : settings.*list.notes) {
+    for (const KeyNote& note : list.notes) {
       Json entry{{"key", note.key}, {"file", printable(note.origin.file)}, {"line", note.origin.line}};
       if (!note.value.empty()) entry.add("value", printable(note.value));
       if (!note.remark.empty()) entry.add("remark", note.remark.in(language));

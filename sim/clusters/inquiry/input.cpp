@@ -94,7 +94,7 @@ config::Settings reviewed_settings(const std::vector<std::string>& paths, config
   const config::Origin folder{
       *std::ranges::find_if(paths, [](const std::string& word) { return is_folder(example_path(word)); })};
   settings.warnings.add(config::warning_at(folder, say(kFilesDisagree), say(kFilesDisagreeHint)));
-  settings.add_unread(config::kWholeFile, folder, say(kFilesDisagree));
+  settings.add_unread(config::WholeFile{}, folder, say(kFilesDisagree));
   return settings;
 }
 

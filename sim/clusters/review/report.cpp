@@ -167,11 +167,12 @@ void add_unread(const config::Settings& settings, const config::FieldNames& name
   const Language language = page.language;
   std::size_t keys = 0;
   std::vector<std::string> reasons;
-  for (const config::KeyNote& note : settings.unread) {
-    const bool is_key = note.key != config::kWholeFile;
+  for (const config::UnreadNote& note : settings.unread) {
+    const auto* const key = std::get_if<std::string>(&note.part);
+    const bool is_key = key != nullptr;
     if (is_key && ++keys > kMostReasons) continue;
     const std::string place = config::place_text(note.origin), remark = note.remark.in(language);
-    reasons.push_back(fmt::format("{}: {}{}", is_key ? format(language, kUnreadKey, note.key, place) : place,
+    reasons.push_back(fmt::format("{}: {}{}", is_key ? format(language, kUnreadKey, *key, place) : place,
                                   remark, remark.ends_with('?') ? "" : "."));
   }
   if (keys > kMostReasons)
