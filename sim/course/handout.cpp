@@ -8,6 +8,7 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/fingerprint.hpp"
+#include "sim/base/program_languages.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/answer_file.hpp"
 #include "sim/course/csv.hpp"
@@ -84,7 +85,8 @@ bool lacks_answers(const LessonRun& part, const Progress& progress) try {
 }
 
 /// Whether the source loads a file from its own folder, which is not handed in.
-bool loads_neighbour(std::string_view source, const std::filesystem::path& file) {
+bool loads_neighbour(std::string_view source, const std::filesystem::path& file,
+                     const ProgramLanguage& language) {
   const auto is_beside = [&](const std::string& name) {
     std::error_code none;
     return !name.starts_with("netsplit.") && name != file.filename() &&
@@ -96,8 +98,7 @@ bool loads_neighbour(std::string_view source, const std::filesystem::path& file)
     std::istringstream words(line.substr(0, line.find('#')));
     std::string verb;
     words >> verb;
-    const bool is_import =
-        file.extension() != ".exs" && file.extension() != ".java" && (verb == "import" || verb == "from");
+    const bool is_import = language.name == "python" && (verb == "import" || verb == "from");
     for (std::string name; words >> name && name != "import";) {
       if (verb.starts_with("Code.") && is_beside(name)) return true;
       std::ranges::replace(name, '.', '/');
@@ -233,8 +234,8 @@ std::optional<std::size_t> option_by_words(const Handout::Field& field, const Gi
 std::optional<GivenAnswer> program_answer(const std::string& file) {
   const std::string extension = lower_case(std::filesystem::path(file).extension().string());
   const std::string source = saved_text(file, kLargestProgram).value_or("");
-  if (source.empty() || (extension != ".py" && extension != ".exs" && extension != ".java") ||
-      loads_neighbour(source, file))
+  const auto* const language = std::ranges::find(kProgramLanguages, extension, &ProgramLanguage::extension);
+  if (source.empty() || language == std::end(kProgramLanguages) || loads_neighbour(source, file, *language))
     return {};
   return GivenAnswer{.option_id = extension, .answer = both(source)};
 }
