@@ -235,6 +235,8 @@ constexpr Method kInStore{Rollout::live, kPatroniStore, " -s "}, kInPatroniFile{
     kInRepmgrFile{Rollout::live, kRepmgrFile}, kOnRedisServer{Rollout::live, kRedisServer},
     kOnSentinel{Rollout::live, kSentinelSet};
 
+/// A key of Patroni or repmgr needs a row only for its own steps, its first version or its place in the
+/// order. Each key of Redis needs one, because it belongs either to the servers or to the sentinels.
 constexpr KeySteps kDatabaseSteps[] = {
     {Family::patroni, "ttl", "", &kInStore},
     {Family::patroni, "loop_wait", "", &kInStore},
@@ -255,6 +257,7 @@ constexpr KeySteps kDatabaseSteps[] = {
     {Family::patroni, "postgresql.use_pg_rewind", "false", &kInStore},
     {Family::patroni, "watchdog.mode", "required", &kInPatroniFile, kOfWatchdog},
     {Family::patroni, "watchdog.mode", "off", &kInPatroniFile},
+    {Family::patroni, "*", "", &kInStore},
     {Family::repmgr, "failover", "automatic", &kInRepmgrFile, kOfAutomatic},
     {Family::repmgr, "failover", "manual", &kInRepmgrFile, kOfManual},
     {Family::repmgr, "monitor_interval_secs", "", &kInRepmgrFile},
@@ -263,6 +266,7 @@ constexpr KeySteps kDatabaseSteps[] = {
     {Family::repmgr, "primary_visibility_consensus", "", &kInRepmgrFile, kOfConsensus, {4, 4, 0}},
     {Family::repmgr, "child_nodes_disconnect_command", "", &kInRepmgrFile},
     {Family::repmgr, "child_nodes_*", "", &kInRepmgrFile, kOfFence, {4, 4, 0}},
+    {Family::repmgr, "*", "", &kInRepmgrFile},
     {Family::redis, "appendonly", "yes", &kOnRedisServer, kOfAppendOnly},
     {Family::redis, "appendonly", "no", &kOnRedisServer, std::span(kOfAppendOnly).last<1>()},
     {Family::redis, "min-replicas-max-lag", "", &kOnRedisServer},
