@@ -44,7 +44,7 @@ std::string html_report(std::string_view kind, std::string_view title, std::stri
                         Language language);
 
 /// The top of a report for the window. The caller adds `cards`, each a list of panels, and `folds`.
-/// gui/cluster/report_widgets.hpp describes them.
+/// gui/window/cluster/report_widgets.hpp describes them.
 Json report_top(const std::vector<VerdictSpan>& spans, const std::vector<std::string>& paragraphs,
                 const std::vector<ReportField>& fields);
 

@@ -1,5 +1,5 @@
 #pragma once
-// The table of answers that a student hands in. Pages write the same table (gui/page/assets/answers.js).
+// The table of answers that a student hands in. Pages write the same table (gui/web/assets/run/answers.js).
 
 #include <string>
 #include <vector>

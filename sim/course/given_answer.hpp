@@ -1,6 +1,6 @@
 #pragma once
 // A student's answer as progress files and answer tables store it, and its meaning after the scenario has
-// changed. Pages follow the same rules (gui/page/assets/kept_answers.js).
+// changed. Pages follow the same rules (gui/web/assets/run/kept_answers.js).
 
 #include <cstddef>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
 // One student's sheet of an assignment. It has the tasks and their fields, but no solution.
-// docs/reference/course-format.md has its format. Pages read it too (gui/page/assets/assignment.js).
+// docs/reference/course-format.md has its format. Pages read it too (gui/web/assets/syllabus/assignment.js).
 
 #include <optional>
 #include <string>

@@ -1,6 +1,6 @@
 #pragma once
 // The shapes that a scene consists of. The window and the pages only paint them. Pages use the numeric values
-// of the enumerations (gui/page/assets/scene.js).
+// of the enumerations (gui/web/assets/run/scene.js).
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
 #pragma once
 // Reads the number that a student types as an answer. Pages have the same grammar in
-// gui/page/assets/quiz.js. tests/data/typed_answers.json tests both.
+// gui/web/assets/run/quiz.js. tests/data/typed_answers.json tests both.
 
 #include <cstdint>
 #include <functional>

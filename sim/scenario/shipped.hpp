@@ -27,7 +27,7 @@ std::string scenario_word(const std::string& path);
 /// Whether the word is the short name of one scenario or of several: "two-halves".
 bool names_scenario(const std::string& word);
 
-/// The path of an example that is no scenario, as help and docs write it: "tests/data/members/a.json". Any
+/// The path of an example that is no scenario, as help and docs write it: "docs/examples/members/a.json". Any
 /// other word comes back as it is.
 std::string example_path(const std::string& word);
 

@@ -315,7 +315,7 @@ TEST_CASE("advice that all groups share names none of them, and counts those who
 }
 
 TEST_CASE("of a live cluster's short pause the answer is the duration that kills nobody") {
-  const std::string members = source_dir() + "/tests/data/members/a.json";
+  const std::string members = source_dir() + "/docs/examples/members/a.json";
   const Ended ended =
       call({"compare", "--members", members, "--splits", "short-pause,zone-dies", "--strategies",
             "keep-majority,keep-oldest", "--over", "stable-after=7s,20s", "--seeds", "1..3", "--lang", "en"});

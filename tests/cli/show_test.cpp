@@ -13,7 +13,7 @@ using namespace netsplit::tests;
 
 namespace {
 
-const std::string kThreeTwo = source_dir() + "/tests/data/members/3-2.json";
+const std::string kThreeTwo = source_dir() + "/docs/examples/members/3-2.json";
 
 /// Two groups of one cluster; c is cut off at 20 s, d crashes before it has joined.
 std::string four_members() {

@@ -211,13 +211,13 @@ TEST_CASE("examples that help names are found from any folder") {
   Calling calling;
   calling.from = folder.path();
   calling.environment = {"NETSPLIT_HOME=" + source_dir()};
-  CHECK(call({"decide", "--all", "tests/data/members/a.json"}, calling).code == 0);
-  CHECK(call({"conform", "tests/data/conformance/sbr-exiting.json"}, calling).code == 0);
+  CHECK(call({"decide", "--all", "docs/examples/members/a.json"}, calling).code == 0);
+  CHECK(call({"conform", "docs/examples/conformance/sbr-exiting.json"}, calling).code == 0);
   CHECK(
       call({"hunt", "arena/2-2", "--set", "strategy=auto-down", "--break", "1", "--vary", "split", "--quiet"},
            calling)
           .code == 0);
-  CHECK(call({"compare", "--members", "tests/data/members/a.json", "--splits", "bridge", "--strategies",
+  CHECK(call({"compare", "--members", "docs/examples/members/a.json", "--splits", "bridge", "--strategies",
               "keep-oldest", "--seeds", "1..2"},
              calling)
             .code == 0);

@@ -16,7 +16,7 @@ using netsplit::tests::text_of;
 
 namespace {
 
-const std::string kMembersFile = netsplit::tests::source_dir() + "/tests/data/members/";
+const std::string kMembersFile = netsplit::tests::source_dir() + "/docs/examples/members/";
 
 /// "a: a b c d e | c by a b, d by a b": the node itself, its members, and whom it does not reach.
 std::string summary(const std::string& path) {

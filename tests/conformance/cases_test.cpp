@@ -13,7 +13,7 @@ using namespace netsplit::clusters;
 
 namespace {
 
-const std::string kData = netsplit::tests::source_dir() + "/tests/data/conformance/";
+const std::string kData = netsplit::tests::source_dir() + "/docs/examples/conformance/";
 
 std::vector<CaseResult> run_file(const std::string& name) {
   Problems problems;

@@ -17,7 +17,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = str(Path(sys.argv.pop(1)).resolve())
-COURSE = str(ROOT / "tests/data/class")
+COURSE = str(ROOT / "docs/examples/class")
 
 
 def rows_of(path):

@@ -13,7 +13,7 @@ using namespace netsplit::tests;
 
 namespace {
 
-const std::string kAnswer = source_dir() + "/tests/data/members/a.json";
+const std::string kAnswer = source_dir() + "/docs/examples/members/a.json";
 
 /// The line that begins so, without that beginning; empty if there is none.
 std::string line_after(const std::string& text, const std::string& beginning) {

@@ -151,7 +151,7 @@ TEST_CASE("a decision is told with the rule that decided, the same that `decide`
 }
 
 TEST_CASE("a strategy without what it needs is refused with an example, written as there") {
-  const std::string file = source_dir() + "/tests/data/members/3-2.json";
+  const std::string file = source_dir() + "/docs/examples/members/3-2.json";
   const Ended flag = call({"run", file, "--set", "strategy=static-quorum"});
   CHECK(flag.code == 2);
   CHECK(has(flag.err, ". For example static-quorum(quorum-size=3)\n"));

@@ -33,7 +33,7 @@ TEST_CASE("no output replaces what a verb reads") {
   const Folder folder;
   const std::string scenario = folder.file("small.json", small_scenario());
   const std::string entries = folder.file("entries.json", "[]");
-  const std::string members = text_of(source_dir() + "/tests/data/members/a.json");
+  const std::string members = text_of(source_dir() + "/docs/examples/members/a.json");
   folder.file("splits/bridge.json", members);
   std::filesystem::create_symlink("small.json", folder / "link.json");
   folder.file("scenarios/s.json", small_scenario());

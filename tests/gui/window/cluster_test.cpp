@@ -56,7 +56,8 @@ QString open_and_watch(Desk& desk, const std::string& path) {
 
 TEST_CASE("a folder of logs opens with its timeline, and its fault plays") {
   Desk desk(Language::english);
-  CHECK(open_and_watch(desk, netsplit::tests::source_dir() + "/tests/data/night").contains(u"cart-1 pauses"));
+  CHECK(open_and_watch(desk, netsplit::tests::source_dir() + "/docs/examples/night")
+            .contains(u"cart-1 pauses"));
   REQUIRE(desk.blueprint());
   CHECK(desk.blueprint()->scenario.node_names.at(1) == "cart-1");
 }

@@ -287,7 +287,7 @@ TEST_CASE("an ampersand in an option is no shortcut") {
 TEST_CASE("a lesson is done only after its last run, which ends with the table and the takeaway") {
   OpenCourse c;
   REQUIRE_FALSE(
-      c.window.open_course(netsplit::tests::source_dir() + "/tests/data/class/course.json").has_errors());
+      c.window.open_course(netsplit::tests::source_dir() + "/docs/examples/class/course.json").has_errors());
   const Student& student = *c.window.findChild<Student*>();
   c.press(QStringLiteral("Start"));
   CHECK(c.says(QStringLiteral("&lt;b&gt;text")));
@@ -306,7 +306,7 @@ TEST_CASE("a lesson is done only after its last run, which ends with the table a
 
 TEST_CASE("the window fills in a sheet, and saves the file to hand in") {
   OpenCourse c;
-  const std::string folder = netsplit::tests::source_dir() + "/tests/data/class/";
+  const std::string folder = netsplit::tests::source_dir() + "/docs/examples/class/";
   REQUIRE_FALSE(c.window.open_course(folder + "course.json").has_errors());
   CourseView& view = c.window.course_view();
   view.open_assignment(folder + "sheet.json");

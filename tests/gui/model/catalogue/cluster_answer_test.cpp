@@ -107,7 +107,7 @@ TEST_CASE("ten inputs give the same answer in all three front ends", "[slow]") {
 TEST_CASE("an error in a form names its field, and no flag or command") {
   const support::Folder folder;
   const std::string ticks = folder.file("vm.args", "-kernel net_ticktime 10\n");
-  const std::string night = support::source_dir() + "/tests/data/night",
+  const std::string night = support::source_dir() + "/docs/examples/night",
                     settings = night + "/application.conf";
   const std::pair<Case, std::string> cases[] = {
       {{"", {ticks}, {{Field::nodes, "1"}}}, "try “Members” = 3"},

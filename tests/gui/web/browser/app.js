@@ -132,7 +132,7 @@ function dropSheetOnDisk() {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([sheet], "sheet.json"));
     document.dispatchEvent(Object.assign(new Event("drop"), { dataTransfer }));
-  }, fs.readFileSync(path.join(home, "tests/data/class/sheet.json"), "utf8"));
+  }, fs.readFileSync(path.join(home, "docs/examples/class/sheet.json"), "utf8"));
   append("course/netsplit-syllabus.js", (address) => {
     const timer = setInterval(() => {
       if (!document.getElementById("hand-in")) return;
@@ -154,7 +154,7 @@ async function main() {
   assert.equal(spawnSync(path.join(home, "sim/launcher/pyodide.sh"), [process.env.NETSPLIT_PYODIDE], { stdio: "inherit" }).status, 0);
   process.env.NETSPLIT_MANUAL = path.join(there, "manual");
   assert.equal(spawnSync(path.join(home, "docs/site/build.py"), [process.env.NETSPLIT_MANUAL], { stdio: "inherit" }).status, 0);
-  const written = call("page", "--app", "--python", "--manual", path.join(home, "tests/data/class"), "-o", path.join(there, "site"));
+  const written = call("page", "--app", "--python", "--manual", path.join(home, "docs/examples/class"), "-o", path.join(there, "site"));
   assert.equal(written.status, 0, written.stderr);
   for (const name of ["index.html", "labs.html", "course/index.html"]) {
     const page = path.join(there, "site", name), [, manual] = /id="manual" href="(.*?)"/.exec(fs.readFileSync(page, "utf8"));
@@ -164,7 +164,7 @@ async function main() {
   assert.match(await dropSheetOnDisk(), /^week-1: Ana Ruiz #assignment=open&lang=e.$/);
   const dropped = (file) => [path.basename(file), fs.readFileSync(file, "base64")];
   const packed = (name, bytes) => [name + ".gz", zlib.gzipSync(bytes).toString("base64")];
-  const conf = path.join(home, "tests/data/night/application.conf"), yaml = path.join(home, "tests/data/databases/patroni.yml");
+  const conf = path.join(home, "docs/examples/night/application.conf"), yaml = path.join(home, "docs/examples/patroni.yml");
   const cases = {
     logs: { native: nativeReport("replay", logs),
       files: fs.readdirSync(logs).map((name) => (name === "b.log" ? packed(name, fs.readFileSync(path.join(logs, name))) : dropped(path.join(logs, name)))) },

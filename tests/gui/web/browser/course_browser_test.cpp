@@ -280,7 +280,7 @@ TEST_CASE("the browser storage of commit c2ec83e1 opens whole, also after a ques
 }
 
 TEST_CASE("pages lead through all runs of a lesson, and save a sheet with the predictions") {
-  const std::string folder = source_dir() + "/tests/data/class/";
+  const std::string folder = source_dir() + "/docs/examples/class/";
   std::string text = text_of(folder + "course.json");
   for (auto at = text.find("\"pause.json"); at != std::string::npos; at = text.find("\"pause.json"))
     text.insert(at + 1, folder);
