@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/program_languages.hpp"
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "sim/node/registry.hpp"
@@ -60,11 +61,8 @@ std::string programs_folder();
 /// Reads a file of that folder, and translates the comments of a skeleton. Throws BadInput.
 std::string shipped_program(const std::string& name, Language of_comments);
 
-struct ProgramLanguage {
-  std::string_view name, extension, interpreter;
-};
-inline constexpr ProgramLanguage kProgramLanguages[] = {
-    {"python", ".py", "python3"}, {"elixir", ".exs", "elixir"}, {"java", ".java", "java"}};
+using netsplit::kProgramLanguages;
+using netsplit::ProgramLanguage;
 /// The language with this extension, such as ".py". Null if there is none.
 const ProgramLanguage* language_of(std::string_view extension);
 
