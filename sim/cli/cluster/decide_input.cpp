@@ -90,7 +90,7 @@ DecideInput read_answers(const Arguments& arguments) {
 /// --strategy, --all and --set override the file.
 void take_settings(const config::Settings& file, bool is_all, DecideInput& input) {
   const config::Parameters& parameters = file.parameters;
-  input.stable_after = parameters.seconds(config::kStableAfter, 20);
+  input.stable_after = parameters.seconds(config::kStableAfter);
   if (is_all || (!input.strategy.empty() && input.strategy != parameters.strategy)) return;
   if (!parameters.has_resolver()) throw BadInput("--config", say(kDecideNoResolver), say(kDecideWhichHint));
   input.strategy = parameters.strategy;

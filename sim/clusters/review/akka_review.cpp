@@ -39,7 +39,7 @@ constexpr Text kNeedsUpgrade{
 /// Returns the changes to try, the smallest first.
 std::vector<Parameters> alternatives_to(const Parameters& own, Parameters defaults,
                                         const advice::Study& study, const advice::Cluster& cluster) {
-  const double now = own.seconds(config::kStableAfter, 20);
+  const double now = own.seconds(config::kStableAfter);
   const double enough = std::max(
       {now, 20.0, 5 * std::ceil(advice::in_seconds(advice::safe_pause(cluster.longest_pause)) / 10)});
   const auto waiting = [](const Parameters& base, double seconds) {

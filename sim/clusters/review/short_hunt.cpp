@@ -140,7 +140,7 @@ class ShortHunt {
     // The cuts begin when the cluster has formed, and can outlast two decisions.
     const Duration earliest = seconds{35} + seconds{5} * std::ssize(tree_.find("timeline")->items());
     const Duration latest =
-        earliest + seconds{20 + 3 * static_cast<std::int64_t>(parameters.seconds(config::kStableAfter, 20))};
+        earliest + seconds{20 + 3 * static_cast<std::int64_t>(parameters.seconds(config::kStableAfter))};
     Json tree = tree_;
     tree.add("length", config::time_value(latest + seconds{10}));
     Problems problems;
@@ -176,8 +176,8 @@ void add_hunt(const advice::Campaign& campaign, const config::Parameters& defaul
   risk.harmed = static_cast<std::size_t>(std::lround(risk.share * kConfirmingSeeds));
   // Another timeout may only move the bad moment, so settings also get retimed cuts and a hunt of their own.
   const auto withstands = [&](const config::Parameters& other) {
-    const std::chrono::duration<double> extra{other.seconds(config::kStableAfter, 20) -
-                                              own.seconds(config::kStableAfter, 20)};
+    const std::chrono::duration<double> extra{other.seconds(config::kStableAfter) -
+                                              own.seconds(config::kStableAfter)};
     return std::ranges::all_of(retimings(*cuts, std::chrono::round<std::chrono::milliseconds>(extra)),
                                [&](const hunt::Candidate& one) { return search.share(one, other) == 0; }) &&
            !search.find(other);

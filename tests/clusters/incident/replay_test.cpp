@@ -59,8 +59,7 @@ Json true_scenario(const Night& night) {
     "nodes": {{"member": {{"names": "{}", "stack": [{{"phi-accrual": {{"phase": "random"}}}}, "membership",
                          {{"split-brain": {{"strategy": "{}", "stable-after": "{}s"}}}}]}}}}}})",
                                   night.seed, fmt::join(steps, ", "), listed(all_but({}, night.nodes)),
-                                  night.parameters.strategy,
-                                  night.parameters.seconds(config::kStableAfter, 20)));
+                                  night.parameters.strategy, night.parameters.seconds(config::kStableAfter)));
 }
 
 std::string message_of(const Observation& event, const Night& night) {

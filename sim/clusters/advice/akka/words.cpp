@@ -243,7 +243,7 @@ std::string Akka::slowing_key(const Candidate& candidate) const {
     return fmt::format("{} (heartbeat-timeout = {}s)", config::kUseLease,
                        own.seconds("singleton.lease-heartbeat-timeout", 120));
   const std::pair<const char*, double> usual[] = {
-      {"split-brain.down-removal-margin", own.seconds(config::kStableAfter, 20)},
+      {"split-brain.down-removal-margin", own.seconds(config::kStableAfter)},
       {"phi-accrual.acceptable-heartbeat-pause", 3}};
   for (const auto& [parameter, seconds] : usual)
     if (own.seconds(parameter, 0) > seconds)

@@ -147,7 +147,7 @@ double longest_lag(const Settings& own, const Study& study) {
   timers.push_back(own);
   double lag = 10;
   for (const Settings& one : timers)
-    lag = std::clamp(config::Parameters{.values = one}.seconds(kDownAfter, 30) - 2, 2.0, lag);
+    lag = std::clamp(config::Parameters{.values = one}.seconds(kDownAfter) - 2, 2.0, lag);
   return lag;
 }
 
