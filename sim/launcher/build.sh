@@ -58,7 +58,7 @@ build() {  # build PRESET [TARGET…]: configures when that was not done here ye
   local with=() families=''
   ! needs_window "$@" || grep -qs '^NETSPLIT_GUI:BOOL=ON' "$dir/CMakeCache.txt" || with=(-DNETSPLIT_GUI=ON)
   [[ $command/$preset != test/release ]] || grep -qs '^NETSPLIT_TESTS:BOOL=ON' "$dir/CMakeCache.txt" ||
-    with+=(-DNETSPLIT_{TESTS,TESTS_ON_DEMAND,CONFIGURATIONS}=ON)
+    with+=(-DNETSPLIT_{TESTS,TESTS_ON_DEMAND,CONFIGURATIONS}"=ON")
   if [[ $preset == release && ${1:-} == netsplit_first ]]; then
     families=$(needed_families "${words[@]}")
     if can_skip_unfinished_build "$families"; then exec 9>&-; return 0; fi

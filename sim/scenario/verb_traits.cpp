@@ -46,8 +46,8 @@ bool renames_nodes(const Verb& verb) {
 std::string_view word_of(const Verb& verb) { return traits_of(verb).word; }
 
 std::span<const Verb> blank_verbs() {
-  static const std::vector<Verb> kBlanks = one_of_each(std::make_index_sequence<std::variant_size_v<Verb>>());
-  return kBlanks;
+  static const std::vector<Verb> blanks = one_of_each(std::make_index_sequence<std::variant_size_v<Verb>>());
+  return blanks;
 }
 
 const Verb& blank_verb(std::string_view word) {
