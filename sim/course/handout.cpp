@@ -22,6 +22,14 @@
 namespace netsplit::course {
 namespace {
 
+constexpr bool names_all_extensions(std::string_view sentence) {
+  return std::all_of(std::begin(kProgramLanguages), std::end(kProgramLanguages),
+                     [&](const ProgramLanguage& language) {
+                       return sentence.find(language.extension) != std::string_view::npos;
+                     });
+}
+static_assert(names_all_extensions(words::no_program.en) && names_all_extensions(words::no_program.es));
+
 constexpr Text kProgramField{"Your program", "Su programa"};
 constexpr Text kTaskPoints{"{0} {0:point|points}", "{0} {0:punto|puntos}"};
 constexpr Text kHandoutCourse{

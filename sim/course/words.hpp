@@ -1,11 +1,6 @@
 #pragma once
 // What the terminal, the window and pages say around the lessons of a course.
 
-#include <array>
-#include <cstddef>
-#include <string_view>
-
-#include "sim/base/program_languages.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/text.hpp"
 
@@ -35,43 +30,9 @@ inline constexpr Text no_handout{
 inline constexpr Text lessons_missing{
     "Your predictions count too. Answer all questions of these lessons before you save the file: {0}",
     "Sus predicciones también cuentan. Responda a todas las preguntas de estas lecciones antes de guardar el archivo: {0}"};
-
-namespace detail {
-
-/// A sentence whose gap is filled with ".py, .exs or .java" by the compiler, so that a Text can point to it.
-class WithExtensions {
- public:
-  constexpr WithExtensions(std::string_view sentence, std::string_view before_last) {
-    constexpr std::size_t kCount = std::size(kProgramLanguages);
-    const std::size_t gap = sentence.find("{}");
-    append(sentence.substr(0, gap));
-    for (std::size_t i = 0; i < kCount; ++i) {
-      if (i > 0) append(i + 1 < kCount ? ", " : before_last);
-      append(kProgramLanguages[i].extension);
-    }
-    append(sentence.substr(gap + 2));
-  }
-  constexpr std::string_view text() const { return {letters_.data(), size_}; }
-
- private:
-  constexpr void append(std::string_view part) {
-    for (const char letter : part) letters_.at(size_++) = letter;
-  }
-
-  /// A longer sentence does not compile.
-  std::array<char, 160> letters_{};
-  std::size_t size_ = 0;
-};
-
-inline constexpr Text kNoProgram{
-    "Choose a {} file of at most 30 kB. It must not import another file of yours.",
-    "Elija un archivo {} de 30 kB como máximo. No debe importar otro archivo suyo."};
-inline constexpr WithExtensions kNoProgramEnglish{kNoProgram.en, " or "},
-    kNoProgramSpanish{kNoProgram.es, " o "};
-
-}  // namespace detail
-
-inline constexpr Text no_program{detail::kNoProgramEnglish.text(), detail::kNoProgramSpanish.text()};
+inline constexpr Text no_program{
+    "Choose a .py, .exs or .java file of at most 30 kB. It must not import another file of yours.",
+    "Elija un archivo .py, .exs o .java de 30 kB como máximo. No debe importar otro archivo suyo."};
 inline constexpr Text program_kept{
     "Your program is included. Lines: {0}. Choose it again after each edit.",
     "Su programa está incluido. Líneas: {0}. Vuelva a elegirlo tras cada cambio."};
