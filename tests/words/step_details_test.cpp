@@ -68,7 +68,7 @@ constexpr KeyCase kKeyCases[] = {
     {R"("set": "node.format", "on": "a")", "to", "1", "2"},
     {kSet, "one-by-one", R"("1s")", R"("2s")"},
     {R"("set": "heartbeat.timeout", "on": "all", "to": "5s", "one-by-one": "1s")", "stop-after", "1", "2"},
-    {R"("do": "gossip.tell")", "on", R"("a")", R"("b")"},
+    {R"("do": "register-client.get", "key": 1)", "on", R"("a")", R"("b")"},
     {R"("intrude": "replay", "on": "all")", "by", R"("a")", R"("b")"},
     {R"("intrude": "replay", "by": "c")", "on", R"("a - b")", R"("a -> b")"},
     {kReplay, "chance", R"("10%")", R"("20%")"},
@@ -81,8 +81,7 @@ constexpr KeyCase kKeyCases[] = {
 Simulation with_step(const KeyCase& key, const char* value) {
   return test::simulation_from(fmt::format(
       R"({{"length": "10s", "cost": {{"sizes": {{"small": {{"cores": 1, "hour": "1USD"}}, "big": {{"cores": 2, "hour": "2USD"}}}}}},
-          "nodes": {{"n": {{"names": ["a", "b", "c", "d"], "stack": ["heartbeat", "gossip"]}},
-                     "store": {{"stack": ["primary-backup"]}}}},
+          "nodes": {{"n": {{"names": "a, b, c, d", "stack": ["heartbeat", "primary-backup", "register-client"]}}}},
           "timeline": [{{"at": "2s", {}, "{}": {}}}, {{"at": "1s", "crash": "d"}}]}})",
       key.step, key.key, value));
 }

@@ -95,7 +95,7 @@ TEST_CASE("Page Down leads through introduction, run, results and further runs t
   REQUIRE(shows(".before", "Un cable se rompe."));
   page_down();
   REQUIRE(shows("#title", "1 El corte"));
-  CHECK(unseen_parts() == "");
+  check_visible();
   browser().click("[data-language=en]");
   // Two questions, the end, the results.
   browser().type("body", std::string(kPageDown).append(kPageDown).append(kPageDown).append(kPageDown));

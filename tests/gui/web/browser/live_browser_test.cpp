@@ -90,7 +90,7 @@ TEST_CASE("a line across the network cuts it, and the saved scenario is that run
   const Page page = live_page("netsplits/two-halves.json");
   browser().open(page.url() + "#t=10");
   const std::string before = shown_run();
-  CHECK(unseen_parts() == "");
+  check_visible();
   browser().click("#build");
   browser().drag("#map", 0.5, 0.02, 0.5, 0.98);
   REQUIRE(wait_until([&] { return shown_run() != before; }));

@@ -60,11 +60,13 @@ bool is_shown(const std::string& selector) {
                           "').getClientRects().length > 0)") == "true";
 }
 
-std::string unseen_parts() {
+void check_visible() {
   std::ostringstream function;
   function << std::ifstream(source_dir() + "/tests/support/unseen_parts.js").rdbuf();
   settle();
-  return browser().script(function.str() + "return unseenParts(window).join('; ')");
+  const std::string unseen = browser().script(function.str() + "return unseenParts(window).join('; ')");
+  INFO(unseen);
+  CHECK(unseen.empty());
 }
 
 std::string scene_label() { return browser().script("return document.getElementById('map').ariaLabel"); }

@@ -36,8 +36,8 @@ std::int64_t playhead_after(std::int64_t place);
 /// Of the first element that the CSS selector finds.
 std::string shown_text(const std::string& selector);
 bool is_shown(const std::string& selector);
-/// Says why the scene or its controls cannot be seen or pressed. Empty if they can.
-std::string unseen_parts();
+/// Checks that the scene and its controls can be seen and pressed.
+void check_visible();
 /// The description of the scene for a screen reader.
 std::string scene_label();
 void click_in_menu(const std::string& selector);

@@ -29,7 +29,7 @@ TEST_CASE("a page plays, pauses and goes where the slider goes, without a networ
   browser().open(page.url() + "#t=0");
   CHECK(playhead() == 0);
   CHECK(painted("map") == "true");
-  CHECK(unseen_parts() == "");
+  check_visible();
 
   browser().click("#play");
   const std::int64_t once = playhead_after(0);
