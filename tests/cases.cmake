@@ -5,9 +5,15 @@ add_library(netsplit_test_main STATIC support/main.cpp)
 target_link_libraries(netsplit_test_main PUBLIC netsplit_flags Catch2::Catch2 $<TARGET_NAME_IF_EXISTS:Catch2::Catch2WithMain>)
 target_compile_options(netsplit_test_main PRIVATE ${least_optimised})
 
+# These read the repository's files, and need no library.
+add_library(netsplit_source_readers OBJECT support/layers.cpp support/markdown.cpp support/sources.cpp)
+target_link_libraries(netsplit_source_readers PRIVATE netsplit_flags fmt::fmt)
+target_compile_options(netsplit_source_readers PRIVATE ${least_optimised})
+
 file(GLOB support_sources CONFIGURE_DEPENDS "support/*.cpp")
-list(FILTER support_sources EXCLUDE REGEX "/(main|paths|program_paths|scenario_builder)\\.cpp$")
-add_library(netsplit_test_support STATIC ${support_sources} $<TARGET_OBJECTS:netsplit_scenario_builder>)
+list(FILTER support_sources EXCLUDE REGEX "/(layers|markdown|sources|main|paths|program_paths|scenario_builder)\\.cpp$")
+add_library(netsplit_test_support STATIC ${support_sources} $<TARGET_OBJECTS:netsplit_scenario_builder>
+            $<TARGET_OBJECTS:netsplit_source_readers>)
 target_link_libraries(netsplit_test_support PUBLIC netsplit_lib nlohmann_json::nlohmann_json Catch2::Catch2)
 compile_quickly(netsplit_test_support)
 unity(support ${support_sources})
@@ -15,7 +21,7 @@ use_units(netsplit_test_support)
 
 # The checks of the sources need no library, so CI runs them before it compiles the product.
 file(GLOB tidy_sources CONFIGURE_DEPENDS "tidy/*_test.cpp")
-add_executable(tidy_tests ${tidy_sources} support/layers.cpp support/markdown.cpp support/sources.cpp)
+add_executable(tidy_tests ${tidy_sources} $<TARGET_OBJECTS:netsplit_source_readers>)
 target_link_libraries(tidy_tests PRIVATE netsplit_test_main netsplit_paths fmt::fmt)
 target_compile_options(tidy_tests PRIVATE ${least_optimised})
 unity(tidy ${tidy_sources})
