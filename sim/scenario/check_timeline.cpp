@@ -5,10 +5,11 @@
 #include "sim/scenario/parts.hpp"
 
 #include "sim/base/display.hpp"
+#include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/sentences.hpp"
-#include "sim/scenario/verbs.hpp"
+#include "sim/scenario/verb_readers.hpp"
 
 #include <algorithm>
 #include <string>
@@ -17,6 +18,8 @@
 
 namespace netsplit {
 namespace {
+
+using verb_reading::has_effect;
 
 constexpr Text kStepRestartOfUp{"{0} is not down at {1}, so there is nothing to restart",
                                 "{0} no está caído a los {1}, así que no hay nada que reiniciar"};
@@ -74,8 +77,8 @@ class Checker {
   Checker(Reading& reading, const Spot& timeline) : reading_(reading), timeline_(timeline) {}
 
   void check() {
-    first_cut_ = first_of({"split", "cut"});
-    first_hold_ = first_of({"hold"});
+    first_cut_ = first_of(VerbEffect::cuts_links);
+    first_hold_ = first_of(VerbEffect::holds_messages);
     for (const VerbInfo& verb : verb_infos()) {
       const auto is_it = [&](const Reading::StepName& step) { return step.verb == verb.word; };
       if (std::any_of(reading_.steps.begin(), reading_.steps.end(), is_it)) verbs_.push_back(verb.word);
@@ -88,9 +91,10 @@ class Checker {
       check_unless(step);
     }
     check_waiting_circles();
-    check_revivals<verbs::Crash, verbs::Restart>("crash", "restart", kStepRestartOfUp, {}, down_by_others());
-    check_revivals<verbs::Pause, verbs::Resume>("pause", "resume", kStepResumeOfRunning);
-    check_revivals<verbs::Leave, verbs::Join>("leave", "join", kStepJoinOfPresent, absent_groups());
+    check_revivals(VerbEffect::stops_nodes, VerbEffect::restarts_nodes, kStepRestartOfUp, {},
+                   down_by_others());
+    check_revivals(VerbEffect::pauses_nodes, VerbEffect::resumes_nodes, kStepResumeOfRunning);
+    check_revivals(VerbEffect::removes_nodes, VerbEffect::adds_nodes, kStepJoinOfPresent, absent_groups());
   }
 
  private:
@@ -124,10 +128,10 @@ class Checker {
 
   /// The earliest of the steps that a heal (a release) of everything undoes; nothing if one of them
   /// waits for something, or there is none.
-  const Step* first_of(std::initializer_list<std::string_view> verbs) const {
+  const Step* first_of(VerbEffect effect) const {
     const Step* first = nullptr;
     for (const Step& step : steps()) {
-      if (std::find(verbs.begin(), verbs.end(), verb_of(step)) == verbs.end()) continue;
+      if (!has_effect(verb_of(step), effect)) continue;
       if (!sound(step) || step.moment.kind != Moment::Kind::at) return nullptr;
       if (first == nullptr || earliest(step) < earliest(*first)) first = &step;
     }
@@ -227,21 +231,20 @@ class Checker {
   }
 
   /// `absent`: who is down from the start; `maybe_down`: who may be so at any time, for all that is known.
-  template <class Down, class Up>
-  void check_revivals(std::string_view down_word, std::string_view up_word, const Text& message,
+  void check_revivals(VerbEffect takes_down, VerbEffect brings_up, const Text& message,
                       NodeRanges absent = {}, NodeRanges maybe_down = {}) {
     NodeRanges maybe_up;
     std::vector<Turn> turns;
     for (const Step& step : steps()) {
-      const bool up = verb_of(step) == up_word;
-      if (!up && verb_of(step) != down_word) continue;
+      const bool up = has_effect(verb_of(step), brings_up);
+      if (!up && !has_effect(verb_of(step), takes_down)) continue;
       const auto time = fixed_time(step);
       if (!sound(step)) {
         if (!up || !absent.empty()) return;  // who knows what it takes down, or brings
         continue;
       }
       if (!time || !is_certain(step) || step.times > kMostRepetitions) {
-        const NodeRanges reach = nodes_of<Down, Up>(step).reach();
+        const NodeRanges reach = nodes_of(step).reach();
         if (!up || step.lasts) maybe_down = ranges_union(maybe_down, reach);
         if (up || step.lasts) maybe_up = ranges_union(maybe_up, reach);
         continue;
@@ -263,7 +266,7 @@ class Checker {
     for (const Turn& turn : turns) {
       work += down.size() + maybe_down.size() + absent.size() + 20 * holding.size() + 1;
       if (work > kMostWork) return;
-      const NodeSelection& nodes = nodes_of<Down, Up>(*turn.step);
+      const NodeSelection& nodes = nodes_of(*turn.step);
       const NodeRanges reach = nodes.reach();
       if (turn.down) {
         if (turn.order != 0) check_leave(turn, nodes, ranges_difference(absent, maybe_up));
@@ -288,14 +291,10 @@ class Checker {
       for (const StackEntry& layer : group.stack)
         if (layer.protocol != nullptr && layer.protocol->may_exit && group.count != 0)
           nodes = ranges_union(nodes, {{group.first, group.count}});
-    for (const Step& step : steps()) {
-      if (const auto* churn = std::get_if<verbs::Churn>(&step.verb))
-        nodes = ranges_union(nodes, churn->nodes.reach());
-      if (const auto* move = std::get_if<verbs::Move>(&step.verb))
-        nodes = ranges_union(nodes, move->nodes.reach());
-      if (const auto* resize = std::get_if<verbs::Resize>(&step.verb))
-        nodes = ranges_union(nodes, resize->nodes.reach());
-    }
+    for (const Step& step : steps())
+      if (effect_of(step.verb) == VerbEffect::churns_nodes ||
+          effect_of(step.verb) == VerbEffect::reboots_nodes)
+        nodes = ranges_union(nodes, nodes_of(step).reach());
     return nodes;
   }
 
@@ -306,10 +305,15 @@ class Checker {
     return absent;
   }
 
-  template <class Down, class Up>
   static const NodeSelection& nodes_of(const Step& step) {
-    const auto* up = std::get_if<Up>(&step.verb);
-    return up != nullptr ? up->nodes : std::get<Down>(step.verb).nodes;
+    const NodeSelection* const nodes = std::visit(
+        [](const auto& verb) -> const NodeSelection* {
+          if constexpr (requires { verb.nodes; }) return &verb.nodes;
+          else return nullptr;
+        },
+        step.verb);
+    INVARIANT(nodes != nullptr, "a verb that acts on nodes names them in `nodes`");
+    return *nodes;
   }
 
   /// `absent`: who surely has not come yet.

@@ -36,19 +36,17 @@ std::optional<Verb> cut_with(const StepReading& at, std::optional<Pairs> pairs) 
   return V{std::move(*pairs), rejects};
 }
 
-/// Heal, Release: the name of a step with one of these verbs, or "all" of them.
-template <class V>
-std::optional<Verb> read_undo(const StepReading& at, std::initializer_list<std::string_view> verbs) {
+/// Heal, Release: the name of a step that has the effect of `Undone`, or "all" of them.
+template <class V, class Undone>
+std::optional<Verb> read_undo(const StepReading& at) {
   Reading& reading = at.reading;
-  const auto undoes = [&](std::string_view verb) {
-    return std::find(verbs.begin(), verbs.end(), verb) != verbs.end();
-  };
+  const auto undoes = [&](std::string_view verb) { return has_effect(verb, Undone::effect); };
   const auto name = reading.read_text(at.value);
   if (!name) return {};
   if (*name == "all") {
     const bool some = std::any_of(reading.steps.begin(), reading.steps.end(),
                                   [&](const auto& s) { return undoes(s.verb); });
-    if (!some) return reading.error(at.value, say(kStepNothingToUndo, *verbs.begin())), std::nullopt;
+    if (!some) return reading.error(at.value, say(kStepNothingToUndo, Undone::traits.word)), std::nullopt;
     return V{kNoFault};
   }
   const auto fault = reading.find_fault(at.value, *name);
@@ -70,8 +68,8 @@ std::optional<Verb> read_cut(const StepReading& at) {
   return cut_with<verbs::Cut>(at, at.reading.read_links(at.value));
 }
 
-std::optional<Verb> read_heal(const StepReading& at) { return read_undo<verbs::Heal>(at, {"split", "cut"}); }
-std::optional<Verb> read_release(const StepReading& at) { return read_undo<verbs::Release>(at, {"hold"}); }
+std::optional<Verb> read_heal(const StepReading& at) { return read_undo<verbs::Heal, verbs::Split>(at); }
+std::optional<Verb> read_release(const StepReading& at) { return read_undo<verbs::Release, verbs::Hold>(at); }
 
 std::optional<Verb> read_degrade(const StepReading& at) {
   auto pairs = at.reading.read_links(at.value);

@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "sim/base/invariant.hpp"
-#include "sim/scenario/verbs.hpp"
+#include "sim/scenario/verb_readers.hpp"
 
 namespace netsplit {
 namespace {
@@ -56,6 +56,10 @@ const Verb& blank_verb(std::string_view word) {
       std::find_if(all.begin(), all.end(), [&](const Verb& verb) { return word_of(verb) == word; });
   INVARIANT(found != all.end(), "the word is that of a verb");
   return *found;
+}
+
+bool verb_reading::has_effect(std::string_view word, VerbEffect effect) {
+  return find_verb(word) != nullptr && effect_of(blank_verb(word)) == effect;
 }
 
 bool has_own_key(const Verb& verb, std::string_view key) {
