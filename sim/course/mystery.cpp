@@ -39,10 +39,8 @@ std::optional<std::size_t> kind_of(const Verb& verb) {
     case VerbEffect::pauses_nodes: return pause;
     case VerbEffect::slows_nodes: return slow;
     case VerbEffect::cuts_links: return cut;
-    case VerbEffect::impairs_links:
-      // Weather has no single fault to ask for.
-      if (traits_of(verb).undo == Undo::weather) break;
-      return degrade;
+    case VerbEffect::impairs_links: return degrade;
+    case VerbEffect::varies_links:
     case VerbEffect::holds_messages:
     case VerbEffect::resets_connections:
     case VerbEffect::taps_links:

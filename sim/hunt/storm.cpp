@@ -67,6 +67,7 @@ Text untried(VerbEffect effect, bool is_wide) {
     case VerbEffect::cuts_links:
     case VerbEffect::holds_messages:
     case VerbEffect::impairs_links:
+    case VerbEffect::varies_links:
     case VerbEffect::restores_links:
     case VerbEffect::stops_nodes:
     case VerbEffect::churns_nodes:

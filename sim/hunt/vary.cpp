@@ -28,11 +28,6 @@ constexpr std::uint64_t kHalvings = 6;
 /// One split in so many goes one way, and one in so many leaves a node between.
 constexpr std::uint64_t kOneWay = 4, kBridge = 6;
 
-bool is_of(Kind kind, const Verb& verb) {
-  // The word of each kind but the storms is that of a verb.
-  return find_verb(word_of(kind)) != nullptr && effect_of(verb) == effect_of(blank_verb(word_of(kind)));
-}
-
 /// Names the verb that undoes such a fault in a step of its own; a drawn fault has its length instead.
 std::string_view undone_by(Kind kind) {
   if (kind == Kind::split) return "heal";
@@ -118,7 +113,7 @@ Candidate Variation::draw(std::uint64_t number) const {
     bool undoes = false;
     for (const Kind kind : kinds_) {
       undoes = undoes || verb == undone_by(kind);
-      if (!is_of(kind, read.verb)) continue;
+      if (!has_effect(word_of(kind), effect_of(read.verb))) continue;
       there[static_cast<std::size_t>(kind)] = true;
       Stream stream(combine(combine(key, hash_name("step")), hash_name(read.name)));
       vary_step(step, read, kind, stream);

@@ -9,7 +9,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/sentences.hpp"
-#include "sim/scenario/verb_readers.hpp"
+#include "sim/scenario/verbs.hpp"
 
 #include <algorithm>
 #include <string>
@@ -18,8 +18,6 @@
 
 namespace netsplit {
 namespace {
-
-using verb_reading::has_effect;
 
 constexpr Text kStepRestartOfUp{"{0} is not down at {1}, so there is nothing to restart",
                                 "{0} no está caído a los {1}, así que no hay nada que reiniciar"};
@@ -244,7 +242,7 @@ class Checker {
         continue;
       }
       if (!time || !is_certain(step) || step.times > kMostRepetitions) {
-        const NodeRanges reach = nodes_of(step).reach();
+        const NodeRanges reach = nodes_of(step.verb).reach();
         if (!up || step.lasts) maybe_down = ranges_union(maybe_down, reach);
         if (up || step.lasts) maybe_up = ranges_union(maybe_up, reach);
         continue;
@@ -266,7 +264,7 @@ class Checker {
     for (const Turn& turn : turns) {
       work += down.size() + maybe_down.size() + absent.size() + 20 * holding.size() + 1;
       if (work > kMostWork) return;
-      const NodeSelection& nodes = nodes_of(*turn.step);
+      const NodeSelection& nodes = nodes_of(turn.step->verb);
       const NodeRanges reach = nodes.reach();
       if (turn.down) {
         if (turn.order != 0) check_leave(turn, nodes, ranges_difference(absent, maybe_up));
@@ -294,7 +292,7 @@ class Checker {
     for (const Step& step : steps())
       if (effect_of(step.verb) == VerbEffect::churns_nodes ||
           effect_of(step.verb) == VerbEffect::reboots_nodes)
-        nodes = ranges_union(nodes, nodes_of(step).reach());
+        nodes = ranges_union(nodes, nodes_of(step.verb).reach());
     return nodes;
   }
 
@@ -303,17 +301,6 @@ class Checker {
     for (const Group& group : reading_.scenario.groups)
       if (group.absent && group.count != 0) absent = ranges_union(absent, {{group.first, group.count}});
     return absent;
-  }
-
-  static const NodeSelection& nodes_of(const Step& step) {
-    const NodeSelection* const nodes = std::visit(
-        [](const auto& verb) -> const NodeSelection* {
-          if constexpr (requires { verb.nodes; }) return &verb.nodes;
-          else return nullptr;
-        },
-        step.verb);
-    INVARIANT(nodes != nullptr, "a verb that acts on nodes names them in `nodes`");
-    return *nodes;
   }
 
   /// `absent`: who surely has not come yet.

@@ -24,24 +24,6 @@ constexpr Text kIntrudeUnknownField{"this message has no field {}", "este mensaj
 constexpr Text kIntrudeSendsNothing{"{} has no \"lag\": only replay and forge send a message later",
                                     "{} no admite \"lag\": solo replay y forge envían un mensaje más tarde"};
 
-/// The messages of a name that some stack of the file can receive.
-std::vector<const MessageInfo*> messages_named(const Scenario& scenario, std::string_view name,
-                                               std::vector<std::string>& known) {
-  std::vector<const MessageInfo*> found;
-  for (const Group& group : scenario.groups) {
-    for (const StackEntry& entry : group.stack) {
-      if (entry.protocol == nullptr) continue;
-      for (const PortInfo& port : entry.protocol->serves) {
-        for (const MessageInfo& message : port.messages) {
-          known.push_back(message.name);
-          if (message.name == name) found.push_back(&message);
-        }
-      }
-    }
-  }
-  return found;
-}
-
 /// Which message, which of its fields, and what to write there.
 void read_target(const StepReading& at, verbs::Intrude& intrude) {
   Reading& reading = at.reading;
@@ -55,7 +37,10 @@ void read_target(const StepReading& at, verbs::Intrude& intrude) {
   if (!name) return;
   intrude.message = *name;
   std::vector<std::string> known;
-  const auto infos = messages_named(reading.scenario, *name, known);
+  std::vector<const MessageInfo*> infos = served_messages(reading.scenario);
+  known.reserve(infos.size());
+  for (const MessageInfo* info : infos) known.push_back(info->name);
+  std::erase_if(infos, [&](const MessageInfo* info) { return info->name != *name; });
   if (infos.empty()) return reading.unknown(*message, kIntrudeUnknownMessage, *name, known);
   const auto field_name = field ? reading.read_text(*field) : std::nullopt;
   if (!field_name) return;
@@ -73,6 +58,17 @@ void read_target(const StepReading& at, verbs::Intrude& intrude) {
 }
 
 }  // namespace
+
+std::vector<const MessageInfo*> served_messages(const Scenario& scenario) {
+  std::vector<const MessageInfo*> found;
+  for (const Group& group : scenario.groups)
+    for (const StackEntry& entry : group.stack) {
+      if (entry.protocol == nullptr) continue;
+      for (const PortInfo& port : entry.protocol->serves)
+        for (const MessageInfo& message : port.messages) found.push_back(&message);
+    }
+  return found;
+}
 
 std::optional<Verb> read_intrude(const StepReading& at) {
   Reading& reading = at.reading;

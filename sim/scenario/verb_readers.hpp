@@ -5,9 +5,6 @@
 
 namespace netsplit::verb_reading {
 
-/// Whether the word is that of a verb with this effect. A step with an error still has its word.
-bool has_effect(std::string_view word, VerbEffect effect);
-
 std::optional<Verb> read_crash(const StepReading& at);
 std::optional<Verb> read_restart(const StepReading& at);
 std::optional<Verb> read_split(const StepReading& at);

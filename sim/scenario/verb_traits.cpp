@@ -5,7 +5,7 @@
 #include <variant>
 
 #include "sim/base/invariant.hpp"
-#include "sim/scenario/verb_readers.hpp"
+#include "sim/scenario/verbs.hpp"
 
 namespace netsplit {
 namespace {
@@ -58,7 +58,7 @@ const Verb& blank_verb(std::string_view word) {
   return *found;
 }
 
-bool verb_reading::has_effect(std::string_view word, VerbEffect effect) {
+bool has_effect(std::string_view word, VerbEffect effect) {
   return find_verb(word) != nullptr && effect_of(blank_verb(word)) == effect;
 }
 
@@ -74,6 +74,17 @@ const Pairs* pairs_of(const Verb& verb) {
         else return nullptr;
       },
       verb);
+}
+
+const NodeSelection& nodes_of(const Verb& verb) {
+  const NodeSelection* const nodes = std::visit(
+      [](const auto& of) -> const NodeSelection* {
+        if constexpr (requires { of.nodes; }) return &of.nodes;
+        else return nullptr;
+      },
+      verb);
+  INVARIANT(nodes != nullptr, "a verb that acts on nodes names them in `nodes`");
+  return *nodes;
 }
 
 }  // namespace netsplit

@@ -48,6 +48,8 @@ struct VerbInfo {
 
 /// In a file of its own.
 std::optional<Verb> read_intrude(const StepReading& at);
+/// The messages that some stack of the scenario can receive. A name may occur several times.
+std::vector<const MessageInfo*> served_messages(const Scenario& scenario);
 
 /// In the order in which they are taught.
 std::span<const VerbInfo> verb_infos();
@@ -60,10 +62,15 @@ std::span<const Verb> blank_verbs();
 /// Requires the word of a verb.
 const Verb& blank_verb(std::string_view word);
 
+/// Whether the word is that of a verb with this effect. A step with an error still has its word.
+bool has_effect(std::string_view word, VerbEffect effect);
+
 /// Whether the verb gives this key a meaning of its own, as `degrade` does with "delay".
 bool has_own_key(const Verb& verb, std::string_view key);
 /// Null if the verb names no links.
 const Pairs* pairs_of(const Verb& verb);
+/// Requires a verb that acts on nodes.
+const NodeSelection& nodes_of(const Verb& verb);
 
 /// The commands of the scenario's layers ("gossip.tell"), each with the keys of a step that gives it.
 std::map<std::string, std::string> command_examples(const Scenario& scenario);

@@ -9,6 +9,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/run/setup/field_text.hpp"
+#include "sim/scenario/verbs.hpp"
 #include "sim/scenario/weather.hpp"
 #include "sim/words/words.hpp"
 
@@ -203,13 +204,10 @@ class KeyWords {
   /// The reader has taken the value's type from the first message with that field.
   UserText forged_value_text(const verbs::Intrude& intrude) const {
     if (!intrude.value) return {};
-    for (const Group& group : blueprint_.scenario.groups)
-      for (const StackEntry& layer : group.stack)
-        for (const PortInfo& port : layer.protocol->serves)
-          for (const MessageInfo& message : port.messages)
-            for (const FieldInfo& field : message.fields)
-              if (message.name == intrude.message && field.name == intrude.field)
-                return value_text(field, *intrude.value);
+    for (const MessageInfo* message : served_messages(blueprint_.scenario))
+      for (const FieldInfo& field : message->fields)
+        if (message->name == intrude.message && field.name == intrude.field)
+          return value_text(field, *intrude.value);
     return {};
   }
 

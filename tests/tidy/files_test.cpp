@@ -27,8 +27,7 @@ const std::map<std::string, std::string> kOneJob = {
     {"sim/base/node_selection.cpp", "parses a set of nodes"},
     {"sim/check/expectations.cpp", "plans what the judge follows"},
     {"sim/install/headers.txt", "lists the installed headers"},
-    {"sim/scenario/language.cpp", "lists the keys of a scenario"},
-    {"sim/scenario/scenario.hpp", "declares a scenario as a value"}};
+    {"sim/scenario/language.cpp", "lists the keys of a scenario"}};
 
 bool begins(std::string_view text, std::string_view prefix) {
   return text.substr(0, prefix.size()) == prefix;

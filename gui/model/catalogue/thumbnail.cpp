@@ -42,6 +42,7 @@ Mark mark_of(const Verb& verb) {
     case VerbEffect::cuts_links:
     case VerbEffect::holds_messages:
     case VerbEffect::impairs_links:
+    case VerbEffect::varies_links:
     case VerbEffect::resets_connections:
     case VerbEffect::taps_links:
     case VerbEffect::restores_links:

@@ -32,10 +32,8 @@ std::optional<Icon> link_fault_icon(const Band& band, const Blueprint& blueprint
     case VerbEffect::cuts_links: return Icon::cut;
     case VerbEffect::taps_links: return Icon::search;
     case VerbEffect::holds_messages:
-    case VerbEffect::impairs_links:
-      // Weather troubles only some of its links at a time.
-      if (traits_of(verb).undo == Undo::weather) break;
-      return Icon::loss;
+    case VerbEffect::impairs_links: return Icon::loss;
+    case VerbEffect::varies_links:
     case VerbEffect::resets_connections:
     case VerbEffect::restores_links:
     case VerbEffect::stops_nodes:

@@ -11,6 +11,7 @@ namespace {
 bool troubles_links(const Verb& verb) {
   switch (effect_of(verb)) {
     case VerbEffect::holds_messages:
+    case VerbEffect::varies_links:
     case VerbEffect::impairs_links: return true;
     case VerbEffect::cuts_links:
     case VerbEffect::resets_connections:

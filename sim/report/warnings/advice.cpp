@@ -195,6 +195,7 @@ bool is_silent_failure(const Verb& verb) {
     case VerbEffect::pauses_nodes: return true;
     case VerbEffect::holds_messages:
     case VerbEffect::impairs_links:
+    case VerbEffect::varies_links:
     case VerbEffect::resets_connections:
     case VerbEffect::taps_links:
     case VerbEffect::restores_links:

@@ -120,6 +120,7 @@ bool stops_nodes_or_links(const Verb& verb) {
     case VerbEffect::removes_nodes:
     case VerbEffect::pauses_nodes: return true;
     case VerbEffect::impairs_links:
+    case VerbEffect::varies_links:
     case VerbEffect::resets_connections:
     case VerbEffect::taps_links:
     case VerbEffect::restores_links:

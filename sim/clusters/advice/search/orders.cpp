@@ -24,6 +24,7 @@ bool comes_to_rest(const Step& step, const Rules& rules) {
     case VerbEffect::gives_commands: return rules.has_brief_commands;
     case VerbEffect::holds_messages:
     case VerbEffect::impairs_links:
+    case VerbEffect::varies_links:
     case VerbEffect::resets_connections:
     case VerbEffect::taps_links:
     case VerbEffect::churns_nodes:
