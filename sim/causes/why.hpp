@@ -34,6 +34,8 @@ struct WhyStep {
   std::uint32_t mark = SentMessage::kNoMark;
   /// The node that was down, paused or absent, if the step says only that.
   NodeId stopped = kNobody;
+  /// It is a recorded event that has no mark and is no fault, such as a lost message.
+  bool is_own_event = false;
 };
 
 struct WhyChain {

@@ -86,7 +86,8 @@ std::vector<MarkInfo> mark_infos(std::initializer_list<MarkParts> marks) {
                      .ends = std::string(m.ends),
                      .names_missing_messages = m.names_missing_messages,
                      .warning = m.warning,
-                     .withholds = std::string(m.withholds)});
+                     .withholds = std::string(m.withholds),
+                     .settings = std::string(m.settings)});
   return infos;
 }
 

@@ -53,7 +53,7 @@ struct MarkParts {
   bool in_fingerprint, says_what_it_heard;
   bool names_missing_messages = false;
   Text warning{};
-  std::string_view withholds{};
+  std::string_view withholds{}, settings{};
 };
 struct ServiceParts {
   std::string_view name;
@@ -158,6 +158,8 @@ struct Described<List<T...>> {
     if constexpr (requires { M::comes_of; }) parts.comes_of = M::comes_of;
     if constexpr (requires { requires std::is_same_v<decltype(&M::withholds), const std::string_view*>; })
       parts.withholds = M::withholds;
+    if constexpr (requires { requires std::is_same_v<decltype(&M::settings), const std::string_view*>; })
+      parts.settings = M::settings;
     if constexpr (requires { M::ends; }) parts.ends = M::ends;
     if constexpr (requires { M::in_fingerprint; }) parts.in_fingerprint = M::in_fingerprint;
     return parts;
@@ -269,6 +271,8 @@ template <class P>
     for (const std::string_view name : P::operations) detail::add(info.operations, name);
   if constexpr (requires { P::history; }) info.history = P::history;
   if constexpr (requires { P::usual_provider; }) info.usual_provider = P::usual_provider;
+  if constexpr (requires { requires std::is_same_v<decltype(&P::settings_file), const std::string_view*>; })
+    info.settings_file = P::settings_file;
   info.tag = &kProtocolTag<P>;
   if constexpr (requires { Appearance{P::appearance}; }) info.appearance = P::appearance;
   if constexpr (requires { P::synonyms; }) info.synonyms = P::synonyms;

@@ -57,8 +57,8 @@ enum class FieldType {
 /// What a protocol does with the nodes that a field names. The check of a model warns if they do not fit.
 enum class NodeUse : std::uint8_t { any, target, next_hop, peer, filter };
 
-/// Whether `why` may change a parameter in a remedy. By default it may, unless the protocol makes the load.
-enum class Tunable : std::uint8_t { by_default, never, always };
+/// The direction in which a remedy of `why` may change a number. By default it may not change it.
+enum class Tunable : std::uint8_t { by_default, never, always, up, down };
 
 struct FieldInfo;
 struct ChosenValue;
@@ -144,10 +144,14 @@ struct FieldInfo {
   /// See FieldRefinement::compared().
   bool is_compared = false;
   std::string_view compared_values;
-  /// See FieldRefinement::given() and tunable().
+  /// See FieldRefinement::may_raise(), may_lower() and tunable().
   Tunable tunable = Tunable::by_default;
   /// See FieldRefinement::unsafe().
   std::string_view unsafe_value;
+  /// See FieldRefinement::may_become().
+  std::string_view remedy_values;
+  /// See FieldRefinement::reviewed().
+  bool is_reviewed = false;
 
   /// Its `compared_values`, or else its words, its choices, or "true" and "false". May be empty.
   std::vector<std::string> values_to_compare() const;
@@ -216,10 +220,18 @@ class FieldRefinement {
   }
   /// This value of a flag, a word or a choice gives up a guarantee. `why` never advises it.
   FieldRefinement& unsafe(std::string_view value) { return info_->unsafe_value = value, *this; }
-  /// The parameter describes the world or the size of the system. No remedy of `why` changes it.
+  /// No remedy of `why` changes the parameter. That is the default.
   FieldRefinement& given() { return info_->tunable = Tunable::never, *this; }
-  /// A client's parameter that does not describe its load, such as its retries. A remedy may change it.
+  /// A remedy of `why` may raise this count, size or time. A safety margin declares only this direction.
+  FieldRefinement& may_raise() { return info_->tunable = Tunable::up, *this; }
+  FieldRefinement& may_lower() { return info_->tunable = Tunable::down, *this; }
+  /// A remedy may raise or lower it.
   FieldRefinement& tunable() { return info_->tunable = Tunable::always, *this; }
+  /// A remedy may choose one of these values, separated by commas: "true" for a guard, or "5s" for a timeout
+  /// that is off by default.
+  FieldRefinement& may_become(std::string_view values) { return info_->remedy_values = values, *this; }
+  /// `review` tries other values of it. See ProtocolInfo::settings_file.
+  FieldRefinement& reviewed() { return info_->is_reviewed = true, *this; }
   FieldRefinement& on_means(Duration time) { return info_->if_on = time, *this; }
   FieldRefinement& off_means(Duration time) { return info_->if_off = time, *this; }
   /// A time in place of the choice is the first field of this alternative.

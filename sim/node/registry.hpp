@@ -93,6 +93,8 @@ struct MarkInfo {
   Text warning{};
   /// The states that the node's decision or wait keeps from coming. See read_withheld().
   std::string withholds{};
+  /// The protocol's parameters that the mark's rule reads, separated by commas. `why` tries them first.
+  std::string settings{};
 };
 
 struct ServiceInfo {
@@ -181,6 +183,9 @@ struct ProtocolInfo {
   std::string_view synonyms;
   /// The protocol that errors propose below it, if several provide a service that it needs. May be empty.
   std::string_view usual_provider;
+  /// The real system's file that `review` reads, such as "patroni.yml". May be empty. In a scenario with this
+  /// protocol, `why` changes only parameters that are `reviewed()`, or that a line of its answer names.
+  std::string_view settings_file;
   Appearance appearance;
   std::span<const causes::Resource> resources;
   std::span<const causes::Stored> stored;

@@ -129,6 +129,20 @@ void warn_of_idle_routers(Reading& reading, const Spot& file, const Spot& nodes)
 
 }  // namespace
 
+struct ScenarioInput {
+  Json root;
+  Registry registry;
+  Overrides overrides;
+};
+
+std::optional<Scenario> read_again(const Scenario& scenario, const std::vector<std::string>& sets) {
+  if (scenario.input == nullptr) return {};
+  Overrides overrides = scenario.input->overrides;
+  overrides.sets.insert(overrides.sets.end(), sets.begin(), sets.end());
+  Problems problems;
+  return read_scenario(scenario.input->root, scenario.file, scenario.input->registry, overrides, problems);
+}
+
 std::optional<Scenario> read_scenario(const Json& root, const std::string& file, const Registry& registry,
                                       const Overrides& overrides, Problems& problems) {
   const auto before = problems.errors();
@@ -181,6 +195,7 @@ std::optional<Scenario> read_despite_errors(const Json& root, const std::string&
   if (overrides.variant == kBaseVariant && root.at("/variants/base") == nullptr)
     reading.scenario.variant.clear();
   reading.scenario.hash = scenario_hash(effective->tree, reading.scenario.timeline);
+  reading.scenario.input = std::make_shared<const ScenarioInput>(ScenarioInput{root, registry, overrides});
   return std::move(reading.scenario);
 }
 

@@ -28,6 +28,10 @@ std::optional<Scenario> read_despite_errors(const Json& root, const std::string&
 std::optional<Scenario> load_scenario(const std::string& path, const Registry& registry,
                                       const Overrides& overrides, Problems& problems);
 
+/// Reads the scenario's input again, with further values of `--set`. Returns nothing if that gives an error,
+/// or if the scenario has no input.
+std::optional<Scenario> read_again(const Scenario& scenario, const std::vector<std::string>& sets);
+
 /// The names of a scenario's nodes, groups, zones and roles: what claims are read against.
 NodeNames node_names(const Scenario& scenario);
 

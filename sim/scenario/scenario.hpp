@@ -183,6 +183,9 @@ struct ComparisonSpec {
   UserText base;
 };
 
+/// The input from which a scenario was read. See read_again().
+struct ScenarioInput;
+
 struct Scenario {
   // In one place only: a copy of all this is much code.
   Scenario();
@@ -234,6 +237,8 @@ struct Scenario {
   std::vector<std::string> shown_protocols, shown_messages;
   /// The programs of the registry that it was read with.
   LoadedPrograms programs;
+  /// Null if the scenario was not read from JSON.
+  std::shared_ptr<const ScenarioInput> input;
 
   std::uint32_t node_count() const { return static_cast<std::uint32_t>(node_names.size()); }
   /// Its title, and its name in a language that has none.
