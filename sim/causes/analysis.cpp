@@ -8,6 +8,7 @@
 
 #include "sim/causes/chain_analysis.hpp"
 #include "sim/causes/counted_marks.hpp"
+#include "sim/causes/mark_reason.hpp"
 #include "sim/causes/path_text.hpp"
 #include "sim/causes/refusals.hpp"
 #include "sim/causes/state_paths.hpp"
@@ -24,10 +25,10 @@ constexpr Text kGapUnsent{"Gap: the run does not record why no node sent the wri
 constexpr Text kGapSmallShare{"Gap: the recorded causes explain only {} of this number.",
                               "Laguna: las causas registradas solo explican el {} de este número."};
 constexpr Text kGapUnrecorded{
-    "Gap: the run is too long, and causes were recorded only {}.",
-    "Laguna: la ejecución es demasiado larga, y solo se registraron las causas {}."};
+    "The run is too long, so causes were recorded only {}.",
+    "La ejecución es demasiado larga, así que solo se registraron las causas {}."};
 constexpr Text kOtherCauses{"{0}: {1} other {1:cause|causes}", "{0}: {1:otra causa|otras {1} causas}"};
-constexpr Text kReasonFor{"{1}; such cases make up {0}", "{1}; estos casos suman el {0}"};
+
 
 constexpr std::array kEndWords{"bottleneck", "circle",   "condition",  "lost",       "down",
                                "transit",    "work",     "timer",      "tampered",   "connection",
@@ -76,7 +77,7 @@ class Analyst {
     describe(std::move(groups), !shortfall || !reads_outage(*shortfall->operand));
     if (!only_begins) return;
     add_gap({"unchanged", say(kGapLasts)});
-    result_.reason = say(kAtFirst, result_.reason);
+    result_.reason = {};
   }
 
   /// Explains the time that the event took which made an expectation true after its deadline.
@@ -251,17 +252,40 @@ class Analyst {
       }
     group.path =
         rows_to(path.row != kNoRow ? path.row : path.cause.row, path.parts.empty() ? nullptr : &path);
-    Path told = path;
     for (const FaultId step : shown)
-      if (step != path.cause.fault && marks.contains(step))
-        told.cause.stages.insert(told.cause.stages.begin(),
-                                 {.span = {.row = marks[step], .from = at(marks[step]).time}});
-    for (const Stage& stage : told.cause.stages)
-      if (const Row& row = at(stage.span.row); row.kind == Row::Kind::mark)
-        result_.marks.push_back(row.mark());
-    group.events = text_.events(told, shown);
+      if (step != path.cause.fault && marks.contains(step) && at(marks[step]).kind == Row::Kind::mark)
+        group.marks.push_back(at(marks[step]).mark());
+    for (const Stage& stage : path.cause.stages)
+      if (const Row& row = at(stage.span.row); row.kind == Row::Kind::mark) group.marks.push_back(row.mark());
+    group.time = path.time;
+    if (const RowId end = path.cause.row; end != kNoRow) {
+      group.time = at(end).time;
+      group.event = walker_.graph().event_of(end);
+      if (const RowId sent = walker_.sending_of(end); sent != kNoRow)
+        group.message = walker_.graph().event_of(sent);
+      // The event that stopped a process may have a mark that says why.
+      if (path.cause.end == Cause::End::down)
+        for (const std::uint32_t mark : story_.marks_of(group.event)) group.marks.push_back(mark);
+    }
+    std::erase_if(group.marks, [&](std::uint32_t mark) { return mark >= story_.marks().size(); });
+    result_.marks.insert(result_.marks.end(), group.marks.begin(), group.marks.end());
+    group.faults = std::move(shown);
     group.took = path.took;
     for (const TimePart& part : path.parts) group.parts.push_back({part.time, text_.place(part)});
+  }
+
+  /// A path that ends at a mark is quoted with that mark's rule.
+  void set_reason(const Analysis::Group& group, const Cause& cause) {
+    const bool is_quoted = !group.marks.empty() && cause.resource == kNoRow &&
+                           (cause.end == Cause::End::mark || cause.end == Cause::End::down);
+    result_.reason = is_quoted ? with_rule(story_.marks()[group.marks.back()], blueprint_) : group.says;
+    WhyChain& chain = result_.chain_of_reason;
+    if (!group.marks.empty()) chain.steps = why_mark(simulation_, story_, group.marks.back()).steps;
+    else if (cause.fault != kNoFault) chain.steps = why_fault(simulation_, story_, cause.fault).steps;
+    if (!is_quoted)
+      chain.steps.insert(chain.steps.begin(),
+                         {.sentence = group.says, .time = group.time, .event = group.says});
+    chain.what = chain.verdict = result_.reason;
   }
 
   void add_gap(Analysis::Gap gap) {
@@ -336,7 +360,7 @@ class Analyst {
       if (result_.groups.size() < Analysis::kShown) add_example(paths, group);
       else rest += paths.amount;
       if (result_.groups.empty() && (cause.is_found() || groups.is_about_origins) && !groups.is_unlinked)
-        result_.reason = has_shares ? say(kReasonFor, share(paths.amount), group.says) : group.says;
+        set_reason(group, cause);
       result_.groups.push_back(std::move(group));
     }
     if (has_sizes && groups.all.size() > Analysis::kShown)
@@ -398,12 +422,17 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
   if (confirmed.deadline && judgement.witness && story.graph() != nullptr)
     Analyst(simulation, story, confirmed, result)
         .analyse_lateness(judgement.witness->event, *confirmed.deadline);
+  // A state that began before its time, and without a fault, may last for another reason.
+  if (WhyChain& chain = result.chain;
+      has_witness && judgement.witness->event == kNoEvent && chain.start == WhyChain::Start::event &&
+      !chain.steps.empty() && chain.steps.front().time < judgement.opened.value_or(kStart) &&
+      chain.faults_besides.empty() && chain.steps.back().fault == kNoFault)
+    chain.is_only_meanwhile = true;
   if (!withheld.holder.steps.empty() && result.reason.empty() &&
       (result.chain.steps.empty() || result.chain.is_only_meanwhile))
     result = {.chain = std::move(withheld.holder)};
-  if (!withheld.rival.empty() && result.chain.mark != SentMessage::kNoMark && result.chain.verdict.empty())
-    result.chain.verdict = with_rival(result.chain, withheld.rival, story, simulation.blueprint());
   finish_with_chain(result, {simulation, story, expectation}, confirmed);
+  result.chain_of_reason.faults_besides = result.faults;
   return result;
 }
 

@@ -45,12 +45,6 @@ struct Analysis {
     UserText text;
     std::vector<UserText> remarks{};
     FaultId fault = kNoFault;
-    /// As in WhyStep.
-    std::uint32_t mark = SentMessage::kNoMark;
-    NodeId stopped = kNobody;
-    /// For a row of the graph: its node and the other node, its event, and its message. Each may be none.
-    NodeId node = kNobody, other = kNobody;
-    EventId event = kNoEvent, message = kNoEvent;
   };
   struct Part {
     Duration time{0};
@@ -66,7 +60,12 @@ struct Analysis {
     UserText size{}, says{};
     /// The rows of one example, from its beginning. Only the first kShown groups have one.
     std::vector<RowId> path{};
-    std::vector<Event> events{};
+    /// The end of that example's path: its time, its event and its message. The last two may be none.
+    SimTime time{};
+    EventId event = kNoEvent, message = kNoEvent;
+    /// The steps of the timeline that acted on the example, and its marks as positions in Story::marks().
+    std::vector<FaultId> faults{};
+    std::vector<std::uint32_t> marks{};
     /// For a latency: the example's, and where its time went.
     Duration took{0};
     std::vector<Part> parts{};
@@ -104,11 +103,13 @@ struct Analysis {
   std::vector<std::uint32_t> marks{};
   /// The time of the first contribution that the graph lacks.
   std::optional<SimTime> first_unrecorded{};
-  /// The largest explained group in one clause. Empty if the chain says it all, or nothing is explained.
+  /// The largest group in one clause. Empty if the chain says it all, or if that group explains nothing.
   UserText reason{};
+  /// `reason` as a chain, with the marks or the fault before it.
+  WhyChain chain_of_reason{};
 
   /// The answer as one chain: the marks, or else the example of the largest group.
-  WhyChain as_chain() const;
+  WhyChain as_chain() const { return chain.steps.empty() && !reason.empty() ? chain_of_reason : chain; }
 };
 
 /// What the runs without each step have shown.
@@ -126,6 +127,9 @@ struct Confirmed {
 /// Requires a finished run. O(n) in the rows of the story's graph.
 Analysis analyse(const Simulation& simulation, const Story& story, std::size_t expectation,
                  const Confirmed& confirmed = {});
+
+/// The steps of a chain from the cause to the effect. A fault that stopped messages gets an event of its own.
+std::vector<Analysis::Event> events_of(const WhyChain& chain, const Story& story, const Blueprint& blueprint);
 
 /// The chain of marks that led to the state in which an expectation was judged. Empty if there is none.
 WhyChain why_state(const Simulation& simulation, const Story& story, std::size_t index,

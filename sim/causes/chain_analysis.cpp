@@ -54,10 +54,36 @@ bool ends_in_past_trouble(const WhyChain& chain, const Story& story, SimTime tim
 
 }  // namespace
 
-UserText with_rival(const WhyChain& chain, const UserText& rival, const Story& story,
-                    const Blueprint& blueprint) {
-  constexpr Text kWhileRival{"{0}, while {1}", "{0}, mientras que {1}"};
-  return say(kWhileRival, says_of(story.marks()[chain.mark], blueprint), rival);
+std::vector<Analysis::Event> events_of(const WhyChain& chain, const Story& story,
+                                       const Blueprint& blueprint) {
+  std::vector<Analysis::Event> events;
+  for (const WhyStep& step : chain.steps) {
+    if (!step.event.empty() || events.empty()) {
+      events.push_back({step.time, step.event.empty() ? step.sentence : step.event, {}, step.fault});
+      continue;
+    }
+    events.back().remarks = {step.sentence};
+    if (step.fault != kNoFault)
+      events.push_back({step.time,
+                        fault_begins(step.fault, blueprint, story.occurrence_of(step.fault, step.time)),
+                        {},
+                        step.fault});
+  }
+  std::reverse(events.begin(), events.end());
+  for (const WhyChain& branch : chain.branches)
+    for (Analysis::Event& event : events_of(branch, story, blueprint)) {
+      const auto is_same = [&](const Analysis::Event& e) {
+        return e.time == event.time && e.text.en == event.text.en;
+      };
+      if (std::ranges::any_of(events, is_same)) continue;
+      // A branch without a mark of its own leads to a step, so it comes first among events of the same time.
+      const auto is_later = [&](const Analysis::Event& e) {
+        return branch.mark == SentMessage::kNoMark ? e.time >= event.time : e.time > event.time;
+      };
+      const auto place = std::ranges::find_if(events, is_later);
+      events.insert(place, std::move(event));
+    }
+  return events;
 }
 
 void finish_with_chain(Analysis& result, const JudgedExpectation& judged, const Confirmed& confirmed) {
@@ -73,13 +99,13 @@ void finish_with_chain(Analysis& result, const JudgedExpectation& judged, const 
     return;
   }
   if (!has_failed && confirmed.needed.empty()) return;
-  if (chain.is_only_meanwhile || (chain.is_unmarked && chain.verdict.empty() && chain.steps.size() == 1 &&
+  if (chain.is_only_meanwhile || (chain.is_unmarked && chain.steps.size() == 1 &&
                                   chain.steps.front().fault == kNoFault))
     result.gaps.push_back({"unchanged", say(chain.is_only_meanwhile ? kGapUnchanged : kGapUnlinked)});
   if (has_failed && result.groups.empty() && judgement.witness &&
       ends_in_past_trouble(chain, story, judgement.witness->time)) {
     result.gaps.push_back({"unchanged", say(kGapLasts)});
-    chain.verdict = say(kAtFirst, chain.steps.front().sentence);
+    chain.is_only_meanwhile = true;
   }
   for (const FaultId step : confirmed.needed)
     if (!std::binary_search(result.faults.begin(), result.faults.end(), step))

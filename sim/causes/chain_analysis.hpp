@@ -11,17 +11,12 @@ inline constexpr Text kGapUnlinked{"Gap: nothing records that these events decid
                                    "Laguna: no consta que estos eventos decidieran el resultado."};
 inline constexpr Text kGapLasts{"Gap: nothing records why the state lasted after that.",
                                 "Laguna: no consta por qué el estado duró después de eso."};
-inline constexpr Text kAtFirst{"at first, {}", "al principio, {}"};
 
 struct JudgedExpectation {
   const Simulation& simulation;
   const Story& story;
   std::size_t index = 0;
 };
-
-/// The reason for two holders of a role: the chain's mark, and the clause about the earlier holder.
-UserText with_rival(const WhyChain& chain, const UserText& rival, const Story& story,
-                    const Blueprint& blueprint);
 
 /// Adds the steps, faults, marks and gaps of `result.chain`.
 void finish_with_chain(Analysis& result, const JudgedExpectation& judged, const Confirmed& confirmed);

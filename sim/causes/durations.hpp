@@ -26,6 +26,8 @@ struct DurationPart {
   /// The end of its last wait, and the mark that ended it, if one did.
   SimTime end{};
   std::uint32_t mark = SentMessage::kNoMark;
+  /// The settings that shortened it in further runs: "split-brain.stable-after is 20s". May be empty.
+  UserText settings{};
 };
 
 struct DividedTime {

@@ -69,11 +69,11 @@ constexpr Text kQueueLoad{
     "From {0} to {1}, the queue at {5} is never empty. Each second, {3} jobs are served{4: and {2} arrive|}.",
     "De los {0} a los {1}, la cola de {5} no se vacía. Cada segundo se atienden {3} trabajos{4: y llegan {2}|}."};
 constexpr Text kMeanLoad{
-    "The mean holding time is {0}. Over the whole run, {1} jobs arrive per second.",
-    "Cada trabajo lo ocupa {0} de media. En toda la ejecución llegan {1} trabajos por segundo."};
-constexpr Text kUsedBy{"Its time goes to {}.", "Su tiempo lo consume {}."};
+    "A job holds the bottleneck for {0} on average. Over the whole run, {1} jobs arrive per second.",
+    "Cada trabajo ocupa el cuello de botella {0} de media. En toda la ejecución llegan {1} trabajos por segundo."};
+constexpr Text kUsedBy{"The time of the bottleneck goes to {}.", "El tiempo del cuello de botella lo consume {}."};
 constexpr Text kWorkOf{"{0} on {1}", "{0} en {1}"};
-constexpr Text kRetries{"Retries take {} of it.", "Los reintentos ocupan el {}."};
+constexpr Text kRetries{"Retries are {} of the work at the bottleneck.", "Los reintentos son el {} del trabajo del cuello de botella."};
 constexpr Text kGapInHandler{"Gap: {0} does not record what became of the work in {1}.",
                              "Laguna: {0} no registra qué fue del trabajo en {1}."};
 constexpr Text kGapInWait{"Gap: nothing records why {} was not available.",

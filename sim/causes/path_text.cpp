@@ -19,7 +19,6 @@ constexpr Text kTheProcessor{"the processor of {0}", "el procesador de {0}"};
 constexpr Text kAtNode{"{0} at {1}", "{0} en {1}"};
 constexpr Text kSettingIs{"{0} is {1}", "{0} vale {1}"};
 constexpr Text kFromTo{"{0} from {1} to {2}", "{0} de {1} a {2}"};
-constexpr Text kPacketOf{"a packet of {}", "un paquete que lleva {}"};
 constexpr Text kATimer{"a timer", "un temporizador"};
 constexpr Text kTheWork{"a job", "un trabajo"};
 
@@ -56,26 +55,20 @@ constexpr Text kInAttempt{"in attempts of {} that got no answer",
                           "en intentos de {} que no tuvieron respuesta"};
 constexpr Text kInVain{"waiting for an answer that does not come", "esperando una respuesta que no llega"};
 
+constexpr Text kPacketOf{"a packet of {}", "un paquete que lleva {}"};
 constexpr Text kSpends{"{0} spends {1} {2}", "{0} pasa {1} {2}"};
 constexpr Text kAtLeast{"at least {}", "al menos {}"};
+constexpr Text kLacks{"{0} does not have the write of {1}", "{0} no tiene la escritura de los {1}"};
+constexpr Text kBegins{"{0} begins the operation “{1}”", "{0} inicia la operación «{1}»"};
+constexpr Text kTakes{"a job from {0} takes {1}", "un trabajo de {0} obtiene {1}"};
 constexpr Text kStartsAbove{"{} starts its process", "{} arranca su proceso"};
 constexpr Text kNoRoom{"{0} is refused, because there is no room to wait for {1}",
                        "se rechaza {0}, porque no queda sitio para esperar {1}"};
-constexpr Text kHolders{"the job that has {0} spends {1} of the time {2}",
-                        "quien tiene {0} pasa {1} del tiempo {2}"};
-constexpr Text kMostOf{"most", "la mayor parte"};
-constexpr Text kMuchOf{"much", "buena parte"};
-constexpr Text kBacklog{"this queue has not been empty since {}", "esta cola no se vacía desde los {}"};
-constexpr Text kAltogether{"the path has {0} such steps, which take {1} together",
-                           "el camino tiene {0} pasos así, que suman {1}"};
-constexpr Text kLacks{"{0} does not have the write of {1}", "{0} no tiene la escritura de los {1}"};
 constexpr Text kIsLost{"{0} is {1}", "{0} {1}"};
 constexpr Text kPacketLost{"{0} is delayed, because a packet is {1}",
                            "{0} se retrasa, porque un paquete {1}"};
 constexpr Text kGivesUp{"the deadline of {0} passes after {1}", "vence el plazo de {0} al cabo de {1}"};
 constexpr Text kTimerOf{"timer “{0}” of {1}", "temporizador «{0}» de {1}"};
-constexpr Text kBegins{"{0} begins the operation “{1}”", "{0} inicia la operación «{1}»"};
-constexpr Text kTakes{"a job from {0} takes {1}", "un trabajo de {0} obtiene {1}"};
 constexpr Text kWrites{"{0} writes {1}", "{0} escribe {1}"};
 constexpr Text kReads{"{0} reads {1}", "{0} lee {1}"};
 constexpr Text kCopies{"{0} applies the missing write of {1}",
@@ -88,43 +81,6 @@ constexpr Text kTamperings[] = {
     {"the network duplicates {0}", "la red duplica {0}"}};
 
 }  // namespace
-
-std::vector<Analysis::Event> events_of(const WhyChain& chain, const Story& story,
-                                       const Blueprint& blueprint) {
-  std::vector<Analysis::Event> events;
-  for (const WhyStep& step : chain.steps) {
-    if (!step.event.empty() || events.empty()) {
-      events.push_back({step.time,
-                        step.event.empty() ? step.sentence : step.event,
-                        {},
-                        step.fault,
-                        step.mark,
-                        step.stopped});
-      continue;
-    }
-    events.back().remarks = {step.sentence};
-    if (step.fault != kNoFault)
-      events.push_back({step.time,
-                        fault_begins(step.fault, blueprint, story.occurrence_of(step.fault, step.time)),
-                        {},
-                        step.fault});
-  }
-  std::reverse(events.begin(), events.end());
-  for (const WhyChain& branch : chain.branches)
-    for (Analysis::Event& event : events_of(branch, story, blueprint)) {
-      const auto is_same = [&](const Analysis::Event& e) {
-        return e.time == event.time && e.text.en == event.text.en;
-      };
-      if (std::ranges::any_of(events, is_same)) continue;
-      // A branch without a mark of its own leads to a step, so it comes first among events of the same time.
-      const auto is_later = [&](const Analysis::Event& e) {
-        return branch.mark == SentMessage::kNoMark ? e.time >= event.time : e.time > event.time;
-      };
-      const auto place = std::ranges::find_if(events, is_later);
-      events.insert(place, std::move(event));
-    }
-  return events;
-}
 
 UserText PathText::name(NodeId node) const {
   return node == kNobody ? UserText{} : name_in_sentence(node, blueprint_);
@@ -352,72 +308,24 @@ UserText PathText::sentence(const Stage& stage) const {
   return say(kSpends, message(span.row), length, is_plain_transit ? say(kInTransit) : place(span));
 }
 
-Analysis::Event PathText::event_at(RowId id, SimTime time, UserText text) const {
-  const Row& row = at(id);
-  const RowId sent = walker_.sending_of(id);
-  return {.time = time,
-          .text = std::move(text),
-          .fault = row.fault,
-          .mark = row.kind == Row::Kind::mark ? row.mark() : SentMessage::kNoMark,
-          .node = row.node,
-          .other = row.other,
-          .event = walker_.graph().event_of(id),
-          .message = sent == kNoRow ? kNoEvent : walker_.graph().event_of(sent)};
-}
-
-std::vector<Analysis::Event> PathText::events(const Path& path, const std::vector<FaultId>& steps) const {
+std::vector<Analysis::Event> PathText::events(const Cause& cause, const std::vector<FaultId>& steps,
+                                              SimTime until) const {
   std::vector<Analysis::Event> all;
-  const auto add_row = [&](RowId row) { all.push_back(event_at(row, at(row).time, sentence(row))); };
-  // The event of the last wait gets the sentences about its holders.
-  std::size_t waiting = 0;
-  RowId awaited = kNoRow;
-  // The step with which the reasons of a mark begin.
-  std::pair<FaultId, SimTime> begun{kNoFault, kStart};
-  for (const Stage& stage : path.cause.stages) {
-    const RowId row = stage.span.row;
-    if (stage.role == Stage::Role::backlog) {
-      all[waiting].remarks.push_back(say(kBacklog, time_text(stage.span.from, blueprint_)));
-    } else if (stage.role == Stage::Role::holders) {
-      const bool is_obvious = stage.span.kind == Span::Kind::work && at(row).node == at(awaited).node;
-      if (!is_obvious)
-        all[waiting].remarks.push_back(say(kHolders, resource(awaited, name(at(awaited).node)),
-                                           say(stage.share > 0.5 ? kMostOf : kMuchOf), place(stage.span)));
-      if (stage.span.kind == Span::Kind::lost || stage.span.kind == Span::Kind::rejected) {
-        add_row(row);
-        add_row(stage.holder);
-        // Only a timeout takes the resource from such a holder.
-        if (const Resource* const held = walker_.resource_of(awaited);
-            held != nullptr && !held->freed_by.empty())
-          all[waiting].remarks.push_back(setting(awaited, held->freed_by));
-      }
-      awaited = row;
-    } else if (at(row).kind == Row::Kind::mark && &stage == &path.cause.stages.back()) {
-      const auto reasons = events_of(why_mark(simulation_, story_, at(row).mark()), story_, blueprint_);
+  for (const Stage& stage : cause.stages) {
+    const Row& row = at(stage.span.row);
+    if (stage.role == Stage::Role::backlog || stage.role == Stage::Role::holders) continue;
+    if (row.kind == Row::Kind::mark && &stage == &cause.stages.back()) {
+      const auto reasons = events_of(why_mark(simulation_, story_, row.mark()), story_, blueprint_);
       all.insert(all.end(), reasons.rbegin(), reasons.rend());
-      if (!reasons.empty()) begun = {reasons.front().fault, reasons.front().time};
     } else {
-      all.push_back(event_at(row, stage.span.from, sentence(stage)));
-      if (stage.role == Stage::Role::lacks)
-        all.back() = {.time = stage.span.from, .text = sentence(stage), .node = stage.node};
-      if (stage.count > 1 && stage.total > stage.span.length() * 3 / 2 && path.parts.size() < 2)
-        all.back().remarks.push_back(say(kAltogether, stage.count, both(to_three_digits(stage.total))));
-      if (stage.role != Stage::Role::span || at(row).item == kNoItem) continue;
-      waiting = all.size() - 1;
-      awaited = row;
+      all.push_back({stage.span.from, sentence(stage), {}, row.fault});
     }
   }
-  if (path.row != kNoRow) {
-    if (path.cause.stages.empty() && path.cause.row != kNoRow) add_row(path.cause.row);
-    const RowId origin =
-        at(path.row).kind == Row::Kind::ended ? at(path.row).link : walker_.origin_of(path.row);
-    if (at(origin).kind == Row::Kind::invoked) add_row(origin);
-  }
   for (const FaultId step : steps) {
-    SimTime begin = story_.span_of(step, path.time).first;
+    SimTime begin = story_.span_of(step, until).first;
     for (const Analysis::Event& event : all)
       if (event.fault == step && event.time >= simulation_.receipts()[step.index()].first_begin)
         begin = story_.span_of(step, event.time).first;
-    if (begun == std::pair(step, begin)) continue;
     all.push_back({begin, fault_begins(step, blueprint_, story_.occurrence_of(step, begin)), {}, step});
   }
   std::reverse(all.begin(), all.end());

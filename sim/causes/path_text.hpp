@@ -11,9 +11,6 @@
 
 namespace netsplit::causes {
 
-/// The steps of a chain from the cause to the effect. A fault that stopped messages gets an event of its own.
-std::vector<Analysis::Event> events_of(const WhyChain& chain, const Story& story, const Blueprint& blueprint);
-
 class PathText {
  public:
   PathText(const Simulation& simulation, const Story& story, Walker& walker)
@@ -25,8 +22,8 @@ class PathText {
 
   // path_text.cpp: rows
 
-  /// The events of a path in the order of time, with the beginnings of these steps.
-  std::vector<Analysis::Event> events(const Path& path, const std::vector<FaultId>& steps) const;
+  /// The events that led to a line of the trace at `until`, with the beginnings of these steps.
+  std::vector<Analysis::Event> events(const Cause& cause, const std::vector<FaultId>& steps, SimTime until) const;
   /// Follows a length of time: "waiting for a worker at db".
   UserText place(const Span& span) const;
   UserText place(const TimePart& part) const;
@@ -61,7 +58,6 @@ class PathText {
   UserText sentence(RowId row) const;
   UserText sentence(const Stage& stage) const;
   UserText deadline(RowId fired) const;
-  Analysis::Event event_at(RowId id, SimTime time, UserText text) const;
   UserText clause(const Cause& cause, const PathGroup& group, const Groups& groups) const;
   UserText users(RowId row, SimTime from, SimTime until) const;
   UserText with_step(const UserText& text, FaultId fault) const;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <set>
-#include <string>
 #include <tuple>
 #include <utility>
 
@@ -14,14 +12,10 @@
 #include "sim/node/withheld.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/subjects.hpp"
-#include "sim/words/fault_text.hpp"
-#include "sim/words/words.hpp"
 
 namespace netsplit::causes {
 namespace {
 
-constexpr Text kNoLaterDecision{"{0}; no later decision is recorded, although {1} ended at {2}",
-                                "{0}; no consta ninguna decisión posterior, aunque {1} terminó a los {2}"};
 constexpr std::uint32_t kNoRefusal = SentMessage::kNoMark;
 
 /// Whether the mark begins a state that another mark of its protocol ends.
@@ -73,9 +67,9 @@ class RefusalSearch {
       return {wanted_.came ? WhyChain{} : roles.why_deciders_are_down(confirmed.to_blame), holder};
     const Refusal& last = *std::ranges::max_element(all, {}, &Refusal::rank);
     INVARIANT(story_.marks()[last.mark].time <= wanted_.until, "a later refusal explains nothing");
-    WhyChain chain = why_refused(last.mark);
-    add_other_rule(last, all, chain);
-    add_later_heal(last, confirmed.needed, chain);
+    WhyChain chain = why_mark(simulation_, story_, last.mark);
+    chain.start = WhyChain::Start::refusal;
+    chain.verdict = with_rule(story_.marks()[last.mark], blueprint_);
     if (wanted_.is_one_enough && !covers_all(all)) chain.start = WhyChain::Start::partial_refusal;
     // Another node got the state in the end, so the wait for that node explains more.
     if (wanted_.came && chain.start == WhyChain::Start::partial_refusal) return {};
@@ -190,70 +184,6 @@ class RefusalSearch {
         wanted_.all, [&](const WantedState& state) { return set_difference(state.nodes, covered).empty(); });
   }
 
-  /// A node may decide only once, although the fault behind its refusal ends later.
-  void add_later_heal(const Refusal& last, const std::vector<FaultId>& needed, WhyChain& chain) const {
-    const ToldMark& mark = story_.marks()[last.mark];
-    const std::vector<FaultId>& faults = needed.empty() ? mark.faults : needed;
-    const auto end_of = [&](FaultId fault) { return story_.span_of(fault, mark.time).second; };
-    const auto heals = [&](FaultId fault) {
-      return end_of(fault) > mark.time && end_of(fault) < wanted_.until;
-    };
-    if (!wanted_.came && mark.ended == kForever && !faults.empty() && std::ranges::all_of(faults, heals))
-      chain.verdict = say(kNoLaterDecision, chain.verdict, fault_in_sentence(faults.back(), blueprint_),
-                          time_text(end_of(faults.back()), blueprint_));
-  }
-
-  /// Adds the refusal of another node, if its rule is a different one.
-  void add_other_rule(const Refusal& last, const std::vector<Refusal>& all, WhyChain& chain) const {
-    const ToldMark& first = story_.marks()[last.mark];
-    std::set<std::string> told{first.because.in(Language::english)};
-    for (auto one = all.rbegin(); one != all.rend() && wanted_.is_one_enough; ++one) {
-      const ToldMark& mark = story_.marks()[one->mark];
-      const bool is_other_kind = mark.node != first.node && mark.index != first.index && !one->is_specific &&
-                                 protocol_of(mark.layer).name == protocol_of(first.layer).name;
-      const bool is_other_candidate = one->is_specific && set_intersection(one->nodes, last.nodes).empty() &&
-                                      !mark.because.empty() &&
-                                      told.insert(mark.because.in(Language::english)).second;
-      if (!is_other_kind && !is_other_candidate) continue;
-      chain.verdict = joined(chain.verdict, "; ", with_rule(mark, blueprint_));
-      return add_branch(chain, why_mark(simulation_, story_, one->mark));
-    }
-  }
-
-  /// A node that the mark's node has called in vain may have said why it does not answer.
-  std::uint32_t refusal_to_reply(const ToldMark& waiting) const {
-    const std::vector<PortInfo>& calls = protocol_of(waiting.layer).calls;
-    const auto is_called = [&](const StackEntry& entry) {
-      return std::ranges::any_of(entry.protocol->serves, [&](const PortInfo& port) {
-        return std::ranges::count(calls, port.name, &PortInfo::name) != 0;
-      });
-    };
-    for (std::size_t i = story_.marks().size(); waiting.reason.absence && i-- > 0;) {
-      const ToldMark& mark = story_.marks()[i];
-      if (mark.time <= wanted_.until && mark.node != waiting.node &&
-          protocol_of(mark.layer).name != protocol_of(waiting.layer).name &&
-          std::ranges::count(declared(mark), kReplies, &Withheld::state) != 0 && mark.ended > waiting.time &&
-          (mark.time >= last_step_ || can_end(mark, protocol_of(mark.layer))) &&
-          std::ranges::find_first_of(mark.faults, waiting.faults) != mark.faults.end() &&
-          std::ranges::any_of(group_of(mark.node).stack, is_called))
-        return static_cast<std::uint32_t>(i);
-    }
-    return kNoRefusal;
-  }
-
-  WhyChain why_refused(std::uint32_t position) const {
-    const ToldMark& mark = story_.marks()[position];
-    WhyChain chain = why_mark(simulation_, story_, position);
-    chain.start = WhyChain::Start::refusal;
-    chain.verdict = with_rule(mark, blueprint_);
-    if (const std::uint32_t deeper = refusal_to_reply(mark); deeper != kNoRefusal) {
-      chain.verdict = with_reason(says_of(mark, blueprint_), says_of(story_.marks()[deeper], blueprint_));
-      chain.besides = {};
-      add_branch(chain, why_mark(simulation_, story_, deeper));
-    }
-    return chain;
-  }
-
   const Simulation& simulation_;
   const Blueprint& blueprint_;
   const Story& story_;
@@ -268,34 +198,11 @@ class RefusalSearch {
 Withholding why_withheld(const Simulation& simulation, const Story& story, std::size_t expectation,
                          const Confirmed& confirmed) {
   WantedStates wanted = wanted_states(simulation, story, expectation);
-  if (wanted.all.empty() || !story.has_detail()) return {};
-  UserText rival = RoleHolders(simulation, story, wanted).earlier_holder();
-  if (wanted.is_broken || !rival.empty()) return {.rival = std::move(rival)};
+  if (wanted.all.empty() || wanted.is_broken || !story.has_detail() ||
+      RoleHolders(simulation, story, wanted).has_two_holders())
+    return {};
   return RefusalSearch(simulation, story, std::move(wanted))
       .find(confirmed, simulation.judge().judgements()[expectation].opened);
-}
-
-std::uint32_t refusal_during(const ToldMark& awaited, Duration wait, const Story& story,
-                             const Blueprint& blueprint) {
-  const SimTime begin = awaited.time - wait, middle = awaited.time - wait / 2;
-  for (std::size_t i = story.marks().size(); i-- > 0;) {
-    const ToldMark& mark = story.marks()[i];
-    const ProtocolInfo& protocol = *blueprint.protocols[mark.layer.index()];
-    if (mark.time > middle || protocol.marks[mark.index].withholds.empty()) continue;
-    const bool covers_most =
-        can_end(mark, protocol) ? 2 * (std::min(mark.ended, awaited.time) - std::max(mark.time, begin)) > wait
-                                : mark.time >= begin;
-    const auto entries = read_withheld(protocol.marks[mark.index]).value_or(std::vector<Withheld>{});
-    const auto delays_it = [&](const Withheld& one) {
-      return one.at == Withheld::At::any ||
-             (one.at == Withheld::At::node && is_exclusive_role(protocol, one.state) &&
-              mark.layer == awaited.layer);
-    };
-    if (covers_most && std::ranges::any_of(entries, delays_it) &&
-        (mark.node == awaited.node || is_about(mark, NodeSet{awaited.node}, blueprint)))
-      return static_cast<std::uint32_t>(i);
-  }
-  return kNoRefusal;
 }
 
 }  // namespace netsplit::causes

@@ -11,17 +11,10 @@ struct Withholding {
   WhyChain refusal{};
   /// Names another node that has the wanted role. It explains less than any recorded path. May be empty.
   WhyChain holder{};
-  /// If two nodes have one role: a clause about the node that had it first.
-  UserText rival{};
 };
 
 /// Requires a failed expectation with a witness. O(marks).
 Withholding why_withheld(const Simulation& simulation, const Story& story, std::size_t expectation,
                          const Confirmed& confirmed);
-
-/// The refusal by or about the node of `awaited` that lasted for most of the wait before that mark.
-/// SentMessage::kNoMark if there is none.
-std::uint32_t refusal_during(const ToldMark& awaited, Duration wait, const Story& story,
-                             const Blueprint& blueprint);
 
 }  // namespace netsplit::causes

@@ -13,14 +13,7 @@ namespace {
 
 constexpr Text kDecidersAreDown{"{0} {1:decides|decide} on “{2}”, and {1:it does not run|none of them runs}",
                                 "{0} {1:decide|deciden} sobre «{2}», y {1:no|ninguno} está en marcha"};
-constexpr Text kRoleIsTaken{"{0} has taken the role “{1}” instead",
-                            "{0} ha tomado el papel «{1}» en su lugar"};
-constexpr Text kRoleIsKept{"{0} keeps the role “{1}”, and no node has recorded a refusal to replace it",
-                           "{0} conserva el papel «{1}», y no consta que ningún nodo se negara a relevarlo"};
 constexpr Text kHasRole{"{0} has the role “{1}”", "{0} tiene el papel «{1}»"};
-constexpr Text kStillHasRole{"{0} still has the role “{1}”", "{0} aún tiene el papel «{1}»"};
-constexpr Text kNobodyEndsRole{"{0}, because {1} {2:does|do} not run",
-                               "{0}, porque {1} no {2:está|están} en marcha"};
 
 }  // namespace
 
@@ -108,6 +101,10 @@ WhyChain RoleHolders::why_deciders_are_down(const std::vector<FaultId>* to_blame
     return {};
   chain.start = WhyChain::Start::refusal;
   chain.verdict = say(kDecidersAreDown, listed(deciders), deciders.size(), state->name);
+  chain.steps.insert(chain.steps.begin(), {.sentence = chain.verdict,
+                                           .time = wanted_.until,
+                                           .event = chain.verdict,
+                                           .is_own_event = true});
   return chain;
 }
 
@@ -120,35 +117,23 @@ std::pair<WhyChain, SimTime> RoleHolders::other_holder(SimTime last_step) const 
         continue;
       const LaneLog::Change took = last_change(node, wanted_.until);
       const bool is_new = took.at >= last_step && took.at != kStart;
-      const UserText name = name_in_sentence(node, blueprint_), has = say(kHasRole, name, state.name);
+      const UserText has = say(kHasRole, name_in_sentence(node, blueprint_), state.name);
       WhyChain chain = is_new ? why_turn(simulation_, story_, {took.at, took.event, node}) : WhyChain{};
       if (chain.steps.empty())
-        chain.steps.push_back({.sentence = has, .brief = has, .time = took.at, .event = has});
+        chain.steps.push_back({.sentence = has, .brief = has, .time = took.at, .event = has, .is_own_event = true});
       chain.start = WhyChain::Start::partial_refusal;
-      chain.verdict = say(is_new ? kRoleIsTaken : kRoleIsKept, name, state.name);
       return {std::move(chain), took.at};
     }
   }
   return {{}, kStart};
 }
 
-UserText RoleHolders::earlier_holder() const {
-  const SimTime time = wanted_.is_broken ? wanted_.until : wanted_.from;
-  for (const WantedState& state : wanted_.all) {
-    NodeSet holders =
-        state.change == WantedState::Change::less ? wanted_.nodes_of_state(state.name) : NodeSet{};
-    std::erase_if(holders, [&](NodeId node) { return !has_role(node, state.name, time); });
-    if (holders.size() != 2) continue;
-    const NodeId earlier =
-        *std::ranges::min_element(holders, {}, [&](NodeId node) { return last_change(node, time).at; });
-    UserText keeps = say(kStillHasRole, name_in_sentence(earlier, blueprint_), state.name);
-    const NodeSet deciders = deciders_of(state.name, {earlier});
-    if (deciders.empty() ||
-        !std::ranges::all_of(deciders, [&](NodeId node) { return trouble_at(node, time) != nullptr; }))
-      return keeps;
-    return say(kNobodyEndsRole, keeps, listed(deciders), deciders.size());
-  }
-  return {};
+bool RoleHolders::has_two_holders() const {
+  return std::ranges::any_of(wanted_.all, [&](const WantedState& state) {
+    return state.change == WantedState::Change::less &&
+           std::ranges::count_if(wanted_.nodes_of_state(state.name),
+                                 [&](NodeId node) { return has_role(node, state.name, wanted_.from); }) == 2;
+  });
 }
 
 }  // namespace netsplit::causes

@@ -20,9 +20,8 @@ class RoleHolders {
   std::pair<WhyChain, SimTime> other_holder(SimTime last_step) const;
   /// Empty unless all nodes that could give a wanted state are down.
   WhyChain why_deciders_are_down(const std::vector<FaultId>* to_blame) const;
-  /// If two nodes have a role that the claim wants less of: says that the earlier one keeps it, and names
-  /// the absent node that should have taken it away. Otherwise empty.
-  UserText earlier_holder() const;
+  /// Whether two nodes have a role of which the claim wants less.
+  bool has_two_holders() const;
 
  private:
   bool runs(NodeId node, const ProtocolInfo& protocol) const;

@@ -10,11 +10,8 @@
 namespace netsplit::causes {
 namespace {
 
-constexpr Text kSilenceIsKept{"{0}, because nothing has arrived from {1} since {2} began at {3}",
-                              "{0}, porque no llega nada de {1} desde que empezó {2}, a los {3}"};
-constexpr Text kNothingRepairs{
-    "{0}, and after the end of {1} at {2}, {3} and {4} send each other no message that could change that",
-    "{0}, y tras el fin de {1}, a los {2}, {3} y {4} no se envían ningún mensaje que pueda cambiarlo"};
+constexpr Text kSilenceIsKept{"nothing has arrived from {0} since {1} began at {2}",
+                              "no llega nada de {0} desde que empezó {1}, a los {2}"};
 constexpr Text kNoNewAttempt{
     "From the end of {0} at {1} to {4}, {2} and {3} sent each other no message of this protocol.",
     "Entre el fin de {0}, a los {1}, y los {4}, {2} y {3} no se enviaron ningún mensaje de este protocolo."};
@@ -109,10 +106,6 @@ class StatePaths {
       if (story_.trouble_of(from, end + Duration{1}, until) != nullptr ||
           story_.messages().tally(from, to, absence.port, end, until).sent != 0)
         return;
-    chain_.verdict =
-        say(kNothingRepairs, chain_.steps.front().brief, fault_in_sentence(faults.front(), blueprint_),
-            time_text(end, blueprint_), name_in_sentence(absence.from, blueprint_),
-            name_in_sentence(absence.to, blueprint_));
     chain_.meanwhile = joined(chain_.meanwhile, " ",
                               say(kNoNewAttempt, fault_in_sentence(faults.front(), blueprint_),
                                   time_text(end, blueprint_), name_in_sentence(absence.from, blueprint_),
@@ -144,12 +137,11 @@ WhyChain why_kept(WhyChain chain, const Simulation& simulation, const Story& sto
   WhyChain kept{.what = chain.what, .mark = chain.mark, .faults_besides = chain.faults_besides};
   kept.steps = {{.sentence = says, .brief = says, .time = mark.time, .event = says, .mark = chain.mark}};
   const UserText begins = fault_begins(keeper, blueprint, story.occurrence_of(keeper, begin));
-  kept.steps.push_back(
-      {.sentence = begins, .brief = begins, .time = begin, .fault = keeper, .event = begins});
+  const UserText since = say(kSilenceIsKept, name_in_sentence(silence.silent, blueprint),
+                             fault_in_sentence(keeper, blueprint), time_text(begin, blueprint));
+  kept.steps.push_back({.sentence = begins, .brief = since, .time = begin, .fault = keeper, .event = begins});
   add_fault(kept.faults_besides, keeper);
   kept.start = WhyChain::Start::keeper;
-  kept.verdict = say(kSilenceIsKept, says, name_in_sentence(silence.silent, blueprint),
-                     fault_in_sentence(keeper, blueprint), time_text(begin, blueprint));
   return kept;
 }
 

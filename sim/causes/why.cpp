@@ -27,7 +27,6 @@ constexpr Text kBecauseFaultBegan{"{0} began at {1}", "{0} empezó a los {1}"};
 constexpr Text kSoSince{"this state has lasted since {}", "este estado dura desde los {}"};
 constexpr Text kLost{"{0} from {1} to {2} was {3}", "{0} de {1} a {2} {3}"};
 constexpr Text kSoSinceFault{"{0} was active {1}", "{0} actuó {1}"};
-constexpr Text kStateBegins{"this state begins", "empieza este estado"};
 constexpr Text kFaultActed{"{0} began at {1} ({2})", "{0} empezó a los {1} ({2})"};
 constexpr Text kWhySince{"since {}", "desde los {}"};
 constexpr Text kSayOneToOther{"from {0} to {1}", "de los {0} a los {1}"};
@@ -96,7 +95,8 @@ class MarkWalker {
                              .brief = told,
                              .time = turn.time,
                              .fault = fault,
-                             .event = with_reason(say(kStateBegins), told)});
+                             .event = told,
+                             .is_own_event = reason.kind != Reason::Kind::fault});
     };
     const SentMessage* lost = story_.lost_of(turn.event, turn.time);
     if (lost != nullptr && of.seen > std::max(lost->ended, lost->sent + lost->takes)) {
@@ -218,7 +218,9 @@ class MarkWalker {
     if (longest == nullptr) return;
     UserText text = backoff_text({longest, 1}, blueprint_);
     if (longest->healed != kNoFault) text = joined(fault_ends(longest->healed, blueprint_), "; ", text);
-    chain.branches.emplace_back().steps.push_back(event_step(text, text, longest->seen, longest->healed));
+    WhyStep wait = event_step(text, text, longest->seen, longest->healed);
+    wait.is_own_event = true;
+    chain.branches.emplace_back().steps.push_back(std::move(wait));
   }
 
   void add_branches(const ToldMark& mark, WhyChain& chain, std::vector<FaultId>& named) const {

@@ -66,7 +66,7 @@ struct WhyChain {
     keeper,           ///< the fault that keeps a state which another fault began
   };
   Start start = Start::event;
-  /// The whole reason in one clause. Empty if the steps give it.
+  /// The one line that a report quotes. Empty: the report joins the main links.
   UserText verdict{};
 };
 

@@ -124,19 +124,17 @@ class RecordCauses::Repetition final : public Observer, private causes::Listener
  private:
   void add_path(WhyChain& chain) const {
     causes::Walker walker(original_, story_, recorder_.graph());
-    causes::Path path{.cause = row_ == causes::kNoRow
-                                   ? causes::Cause{}
-                                   : walker.history_of(row_, story_.position_of(wanted_.behind)),
-                      .time = wanted_.time};
+    causes::Cause cause = row_ == causes::kNoRow ? causes::Cause{}
+                                                 : walker.history_of(row_, story_.position_of(wanted_.behind));
     // The record has its own sentence. That of a lost message's row adds the fate.
-    std::erase_if(path.cause.stages, [&](const causes::Stage& stage) {
+    std::erase_if(cause.stages, [&](const causes::Stage& stage) {
       return stage.span.row == row_ && walker.at(row_).record == wanted_.kind &&
              wanted_.kind != RecordKind::dropped;
     });
     std::vector<FaultId> steps;
-    if (path.cause.end != causes::Cause::End::mark) add_fault(steps, path.cause.fault);
+    if (cause.end != causes::Cause::End::mark) add_fault(steps, cause.fault);
     if (wanted_.kind != RecordKind::sent) add_fault(steps, wanted_.fault);
-    const auto events = causes::PathText(original_, story_, walker).events(path, steps);
+    const auto events = causes::PathText(original_, story_, walker).events(cause, steps, wanted_.time);
     for (auto event = events.rbegin(); event != events.rend(); ++event) {
       if (event->time > wanted_.time) continue;
       chain.steps.push_back(

@@ -250,7 +250,7 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
       return chain;
     }
     if (!chain.steps.empty()) {
-      if (holders.size() == 2) add_other_holder(simulation, story, holders, witness.time, to_blame, chain);
+      if (holders.size() >= 2) add_other_holder(simulation, story, holders, witness.time, to_blame, chain);
       if (chain.meanwhile.empty() && end_of_condition(simulation, story, witness) == kForever)
         chain.meanwhile = say(kLastsToTheEnd);
       if (chain.meanwhile.empty() && !was_broken)

@@ -42,6 +42,7 @@ set(moved_headers
   "cli/terminal.hpp cli/shell/terminal.hpp"
   "cli/verify_results.hpp cli/check/verify_results.hpp"
   "cli/what_if.hpp explain/run_difference.hpp"
+  "explain/program_history.hpp explain/explanation_lines.hpp"
   "clusters/case_members.hpp conformance/case_members.hpp"
   "clusters/cases.hpp conformance/cases.hpp"
   "clusters/crdt_value.hpp conformance/crdt_value.hpp"

@@ -4,8 +4,6 @@
 #include <exception>
 #include <utility>
 
-#include "sim/explain/mark_index.hpp"
-#include "sim/run/setup/without_step.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
 
@@ -16,10 +14,7 @@ constexpr Text kCameTrueAfter{"It took {0}, from {1} to {2}:", "Tardó {0}, de l
 constexpr Text kStateLasted{"{3} lasted {0}, from {1} to {2}:", "{3} duró {0}, de los {1} a los {2}:"};
 constexpr Text kLongestLasted{"The longest period of {3} lasted {0}, from {1} to {2}:",
                               "El periodo más largo de {3} duró {0}, de los {1} a los {2}:"};
-constexpr Text kMissingEvent{
-    "The run without {0} takes another path at {1}: {2}. That does not happen in this run.",
-    "La ejecución sin {0} toma otro camino a los {1}: {2}. En esta ejecución eso no ocurre."};
-constexpr Text kNoRecordedPath{"without a recorded reason (a gap)", "sin un motivo registrado (una laguna)"};
+constexpr Text kNoRecordedPath{"without a recorded reason", "sin un motivo registrado"};
 constexpr Text kOnlyTested{"in a wait that depends on a setting", "en una espera que depende de un ajuste"};
 constexpr Text kSeveralWaits{"in {1} waits, the last one {0}", "en {1} esperas, la última {0}"};
 constexpr Text kShortSteps{"in shorter steps", "en pasos más cortos"}, kValueIs{"{0} is {1}", "{0} vale {1}"};
@@ -49,7 +44,7 @@ void DurationStudy::add_suspects(std::size_t part) {
   constexpr std::int64_t kFarthest = 12;
   const std::int64_t length = time_->parts[part].time.count() / time_->parts[part].count;
   for (const LayerParameter& parameter : parameters_of(blueprint_, time_->parts[part].layer)) {
-    const auto& value = parameter.number();
+    const auto value = parameter.number();
     if (!value) continue;
     if (value->field->type != FieldType::duration) {
       // A small count may be a number of rounds.
@@ -75,38 +70,7 @@ bool DurationStudy::shortens(const Suspect& suspect) const {
   return is_second_run_ ? saved >= Duration{0} : 3 * saved >= before.time && 2 * in_all >= saved;
 }
 
-void DurationStudy::compare_without(FaultId step) {
-  const auto& witness = run_.simulation().judge().judgements()[expectation_].witness;
-  if (time_ || !witness || witness->event != kNoEvent) return;
-  // Time does not end a number that is too high.
-  if (run_.simulation().judge().plan().expectations[expectation_].mode == ExpectationSpec::Mode::eventually ||
-      std::ranges::none_of(witness->readings, [](const Finding& read) {
-        return read.value && read.value->type == ValueType::number;
-      }))
-    left_out_ = step;
-}
-
-bool DurationStudy::find_missing_event(const std::function<bool()>& keep_going) {
-  if (left_out_ == kNoFault) return true;
-  const Receipt& receipt = run_.simulation().receipts()[left_out_.index()];
-  if (!playing_) playing_.emplace(without(blueprint_, left_out_, receipt.last_end));
-  if (!playing_->play(keep_going)) return false;
-  const Story& other = playing_->story();
-  const auto& witness = playing_->simulation().judge().judgements()[expectation_].witness;
-  const auto last = other.marks_of(witness && witness->since ? witness->since->event : kNoEvent);
-  const Deeds happened(run_.story(), other, blueprint_);
-  for (std::uint32_t i = last.empty() ? SentMessage::kNoMark : last.back(); i != SentMessage::kNoMark;
-       i = other.marks()[i].reason.mark)
-    if (const ToldMark& mark = other.marks()[i]; mark.time >= receipt.first_begin && !happened.nearest(mark))
-      missing_event_ = say(kMissingEvent, fault_in_sentence(left_out_, blueprint_),
-                           time_text(mark.time, blueprint_), says_of(mark, blueprint_));
-  playing_.reset();
-  left_out_ = kNoFault;
-  return true;
-}
-
 bool DurationStudy::play(const std::function<bool()>& keep_going) {
-  if (!find_missing_event(keep_going)) return false;
   while (next_ < suspects_.size()) {
     Suspect& suspect = suspects_[next_];
     bool passes = false;
@@ -114,7 +78,7 @@ bool DurationStudy::play(const std::function<bool()>& keep_going) {
       if (const auto change = playing_ ? std::nullopt
                                        : suspect.parameter.with_number(std::max<std::int64_t>(
                                              1, suspect.start / (is_second_run_ ? 2 : 4))))
-        if (auto changed = with_change(blueprint_, *change, blueprint_.seed))
+        if (auto changed = changed_blueprint(scenario_with(blueprint_, change->sets), blueprint_, blueprint_.seed))
           playing_.emplace(std::move(changed), true, StoryLimits{});
       if (playing_ && !playing_->play(keep_going)) return false;
       passes = playing_ && shortens(suspect);
@@ -130,23 +94,26 @@ bool DurationStudy::play(const std::function<bool()>& keep_going) {
   return true;
 }
 
-std::vector<LayerId> DurationStudy::layers() const {
-  std::vector<causes::DurationPart> parts = time_.value_or(causes::DividedTime{}).parts;
-  std::stable_sort(parts.begin(), parts.end(), [](const auto& a, const auto& b) { return a.time > b.time; });
-  std::vector<LayerId> layers;
-  for (const causes::DurationPart& part : parts)
-    if (part.layer != kNoLayer) layers.push_back(part.layer);
-  return layers;
+std::vector<LayerParameter> DurationStudy::settings() const {
+  std::vector<LayerParameter> confirmed;
+  for (const Suspect& suspect : suspects_)
+    if (suspect.is_confirmed) confirmed.push_back(suspect.parameter);
+  return confirmed;
 }
 
-UserText DurationStudy::text_of(std::size_t part) const {
+UserText DurationStudy::settings_of(std::size_t part) const {
   UserText settings;
   for (const Suspect& suspect : suspects_) {
     if (suspect.part != part || !suspect.is_confirmed) continue;
-    const causes::SettingValue& value = *suspect.parameter.number();
+    const causes::SettingValue value = *suspect.parameter.number();
     const std::string name = suspect.parameter.setting();
     settings = joined(settings, ", ", value.number == 0 ? both(name) : say(kValueIs, name, value.text()));
   }
+  return settings;
+}
+
+UserText DurationStudy::text_of(std::size_t part) const {
+  const UserText settings = settings_of(part);
   const causes::DurationPart& one = time_->parts[part];
   if (one.says.empty())
     return settings.empty() ? say(kNoRecordedPath) : with_remark(say(kOnlyTested), settings);
@@ -168,19 +135,12 @@ void DurationStudy::close_gaps(causes::Analysis& analysis) const {
 
 std::optional<causes::DividedTime> DurationStudy::divided_time() const {
   std::optional<causes::DividedTime> time = time_;
-  if (!time) return time;
-  const auto longest = std::ranges::max_element(time_->parts, {}, &causes::DurationPart::time);
-  for (std::size_t part = 0; part < time->parts.size(); ++part) time->parts[part].says = text_of(part);
-  // A time that is mostly unexplained is no answer, unless a setting moves it.
-  const auto moves_it = [&](const Suspect& suspect) {
-    return suspect.is_confirmed && &time_->parts[suspect.part] == &*longest;
-  };
-  return longest->says.empty() && std::ranges::none_of(suspects_, moves_it) ? std::nullopt : time;
+  for (std::size_t part = 0; time && part < time->parts.size(); ++part)
+    time->parts[part].settings = settings_of(part);
+  return time;
 }
 
 void DurationStudy::add_to(Explanation& answer) const {
-  if (!missing_event_.empty())
-    answer.lines.push_back({.text = missing_event_, .begins_paragraph = true, .is_minor = true});
   if (!time_) return;
   causes::Analysis::Group group{.end = "duration", .took = time_->until - time_->from};
   group.says = say(time_->property.empty()                   ? kCameTrueAfter
@@ -196,13 +156,21 @@ void DurationStudy::add_to(Explanation& answer) const {
   for (std::size_t part = 0; part < time_->parts.size(); ++part) add(time_->parts[part].time, text_of(part));
   if (rest > Duration{0}) group.parts.push_back({rest, say(kShortSteps)});
 
-  std::vector<ExplanationLine> lines{{ExplanationLine::Kind::finding, group.says, true}};
+  std::vector<ExplanationLine> lines{{ExplanationLine::Kind::text, group.says, true}};
   for (const causes::Analysis::Part& part : group.parts)
     lines.push_back(
         {.kind = ExplanationLine::Kind::part, .text = part.where, .when = both(to_three_digits(part.time))});
-  for (ExplanationLine& line : lines) line.is_minor = true;
-  answer.lines.insert(std::ranges::find_if(answer.lines, &ExplanationLine::begins_paragraph), lines.begin(),
-                      lines.end());
+  const auto is_named = [&](const causes::DurationPart& part) {
+    constexpr std::int64_t kLongShare = 5;
+    return kLongShare * part.time < group.took || part.says.empty() ||
+           (!part.settings.empty() && std::ranges::any_of(answer.steps, [&](const AnswerStep& step) {
+             const auto* const line = std::get_if<MarkLine>(&step.subject);
+             return line != nullptr && std::ranges::count(line->marks, part.mark) != 0;
+           }));
+  };
+  const bool is_minor = std::ranges::all_of(divided_time()->parts, is_named);
+  for (ExplanationLine& line : lines) line.is_minor = is_minor;
+  answer.lines.insert(std::ranges::find_if(answer.lines, &ExplanationLine::is_minor), lines.begin(), lines.end());
   answer.analysis.groups.push_back(std::move(group));
 }
 
@@ -213,9 +181,8 @@ causes::Analysis analysis_of_lateness(causes::Analysis at_deadline, const Watche
   if (at_deadline.chain.start == WhyChain::Start::partial_refusal) at_deadline = {};
   // A path that ends before the expectation's time only shows how the state began.
   const SimTime opened = patient.simulation().judge().judgements()[expectation].opened.value_or(kStart);
-  const bool only_begins = !at_deadline.groups.empty() && !at_deadline.bottleneck &&
-                           std::ranges::all_of(at_deadline.groups.front().events,
-                                               [&](const auto& event) { return event.time < opened; });
+  const bool only_begins =
+      !at_deadline.groups.empty() && !at_deadline.bottleneck && at_deadline.groups.front().time < opened;
   if (!at_deadline.reason.empty() && !only_begins) return at_deadline;
   causes::Analysis late = causes::analyse(patient.simulation(), patient.story(), expectation, confirmed);
   const auto is_known = [&](FaultId step) {

@@ -17,20 +17,17 @@ class DurationStudy {
   /// `run` must be over, and must outlive this object. For a missed deadline, it is the run without
   /// deadlines.
   DurationStudy(const WatchedRun& run, ExpectationIndex expectation, std::uint64_t most_events);
-  /// If the state never ended, finds the first event on the way to its end that only the run without the
-  /// step has. Requires that the expectation holds in that run. Call it before play().
-  void compare_without(FaultId step);
 
   /// Continues until the last run ends. Returns false if `keep_going` paused it.
   bool play(const std::function<bool()>& keep_going);
-  bool is_over() const { return next_ == suspects_.size() && left_out_ == kNoFault; }
-  /// The layers that waited, the longest wait first.
-  std::vector<LayerId> layers() const;
+  bool is_over() const { return next_ == suspects_.size(); }
+  /// The settings that shortened a part.
+  std::vector<LayerParameter> settings() const;
   /// If the parts explain the whole time, removes the paths that explain nothing, and their gaps.
   void close_gaps(causes::Analysis& analysis) const;
-  /// The parts with their settings. Nothing if there is no time to divide, or most of it is unexplained.
+  /// The parts with their settings. Nothing if there is no time to divide.
   std::optional<causes::DividedTime> divided_time() const;
-  /// Adds the table of all parts to the details, and the event that only the run without a step has.
+  /// Adds the table of all parts. It belongs to the details if the steps of the answer name each long part.
   void add_to(Explanation& answer) const;
 
  private:
@@ -42,9 +39,9 @@ class DurationStudy {
     std::int64_t start = 0;
     bool is_confirmed = false;
   };
-  bool find_missing_event(const std::function<bool()>& keep_going);
   void add_suspects(std::size_t part);
   bool shortens(const Suspect& suspect) const;
+  UserText settings_of(std::size_t part) const;
   UserText text_of(std::size_t part) const;
 
   const WatchedRun& run_;
@@ -54,8 +51,6 @@ class DurationStudy {
   std::vector<Suspect> suspects_;
   std::size_t next_ = 0;
   bool is_second_run_ = false;
-  FaultId left_out_ = kNoFault;
-  UserText missing_event_;
   std::optional<WatchedRun> playing_;
 };
 

@@ -102,27 +102,14 @@ class Explainer::Runs {
   }
 
   bool work(ExpectationIndex index, const KeepGoing& keep_going) {
-    const std::size_t e = index.value;
     if (!needs_reruns(index)) return true;
-    if (!remedies_.contains(e)) {
-      const OtherRuns& others = play_verdicts(key_of(index), keep_going);
-      if (!others.is_over()) return false;
-      const auto blamed = key_of(index).first.empty() ? std::nullopt : others.to_blame(e);
-      const bool has_failed = simulation().judge().judgements()[e].verdict == Verdict::failed;
-      const auto needed = has_failed ? needed_steps(simulation(), e, others) : std::vector<FaultId>();
-      auto analysis = analyse(
-          e, {needed, blamed ? &*blamed : nullptr, weighty_steps(simulation(), e, others)}, keep_going);
-      if (!analysis) return false;
-      remedies_.try_emplace(e, simulation(), index, analysis->levers, most_events(), options_.expectations);
-      durations_.try_emplace(e, missed_deadline(simulation(), e) ? *patient_ : run_, index, most_events());
-      if (!needed.empty()) durations_.at(e).compare_without(needed.back());
-      if (!options_.is_brief) remedies_.at(e).vary(*analysis, story(), durations_.at(e).layers());
-      durations_.at(e).close_gaps(*analysis);
-      analyses_[e] = std::move(*analysis);
-    }
-    RemedySearch& search = remedies_.at(e);
-    const auto goes_on = with_share(keep_going, [&] { return search.share(); });
-    return durations_.at(e).play(goes_on) && search.play(goes_on);
+    if (!studies_.contains(index.value) && !begin_study(index, keep_going)) return false;
+    Study& study = studies_.at(index.value);
+    const auto goes_on = with_share(keep_going, [&] { return study.search ? study.search->share() : 0; });
+    if ((study.calm && !study.calm->play(goes_on)) || !study.durations.play(goes_on)) return false;
+    if (!study.search)
+      study.search.emplace(simulation(), index, ladders_of(index), most_events(), options_.expectations);
+    return study.search->play(goes_on);
   }
 
   Explanation explain(ExpectationIndex index) {
@@ -131,38 +118,37 @@ class Explainer::Runs {
     const causes::Analysis& analysis = analyses_[e];
     const VerdictsKey key = key_of(index);
     const auto found = verdicts_.find(key);
-    if (!remedies_.contains(e)) {
+    if (!studies_.contains(e)) {
       Explanation so_far = describe_expectation(simulation(), story(), e, analysis);
       if (needs_reruns(index)) so_far.progress = found == verdicts_.end() ? 0 : found->second.share() / 2;
       return so_far;
     }
     const OtherRuns& others = found->second;
-    const auto blamed = key.first.empty() ? std::nullopt : others.to_blame(e);
-    const auto late_by =
-        missed_deadline(simulation(), e) ? lateness(simulation(), patient_->simulation(), e) : std::nullopt;
+    const Study& study = studies_.at(e);
     Explanation answer = expectation_details(simulation(), story(), e, analysis);
     answer.causes = needed_steps(simulation(), e, others);
-    std::vector<UserText> findings = without_each_fault(simulation(), e, others);
-    // A reaction is also missing without the fault that calls for it, which proves nothing.
-    if (answer.causes.empty() && analysis.chain.start != WhyChain::Start::event) findings.clear();
-    // The first one names the causes. The changes of the number then add little.
-    for (; !answer.causes.empty() && findings.size() > 1; findings.erase(findings.begin() + 1))
-      answer.lines.push_back({.text = findings[1], .begins_paragraph = true, .is_minor = true});
-    if (late_by)
-      findings.push_back(say(kOverdueSentence, overdue_text(simulation(), patient_->simulation(), e)));
-    if (UserText spare = spare_cause(analysis.chain, simulation(), e, others); !spare.empty())
-      answer.lines.push_back({.text = std::move(spare), .begins_paragraph = true, .is_minor = true});
-    const RemedySearch& search = remedies_.at(e);
-    durations_.at(e).add_to(answer);
-    put_answer_first(answer, {std::move(findings), durations_.at(e).divided_time()}, simulation(), story());
-    if (search.is_over() && durations_.at(e).is_over()) answer.remedies = search.remedies();
-    else answer.progress = (1 + search.share()) / 2;
-    if (!answer.progress && search.has_tried()) add_remedy_lines(answer);
-    answer.blamed = blamed;
-    answer.late_by = late_by;
+    answer.blamed = key.first.empty() ? std::nullopt : others.to_blame(e);
+    if (missed_deadline(simulation(), e)) answer.late_by = lateness(simulation(), patient_->simulation(), e);
     for (const OtherRuns::One& one : others.runs())
       answer.reruns.push_back(
           {simulation().step_of(one.fault).name, rerun_outcome(one.judgements[e].verdict)});
+    std::vector<UserText> findings = without_each_fault(simulation(), e, others);
+    // The first one names the causes. The changes of the number then add little.
+    for (; !answer.causes.empty() && findings.size() > 1; findings.erase(findings.begin() + 1))
+      answer.lines.push_back({.text = findings[1], .begins_paragraph = true, .is_minor = true});
+    if (answer.late_by)
+      findings.insert(findings.begin(),
+                      say(kOverdueSentence, overdue_text(simulation(), patient_->simulation(), e)));
+    const CalmRun* const calm = study.calm && study.calm->is_finished() ? &*study.calm : nullptr;
+    put_answer_first(answer, {std::move(findings), study.durations.divided_time(), calm}, simulation(), story());
+    study.durations.add_to(answer);
+    if (!study.search || !study.search->is_over()) {
+      answer.progress = (1 + (study.search ? study.search->share() : 0)) / 2;
+      return answer;
+    }
+    answer.remedies = study.search->remedies();
+    if (study.search->has_tried()) add_remedy_lines(answer);
+    if (wants_remedies(index)) add_review_line(answer, simulation().blueprint());
     return answer;
   }
 
@@ -232,6 +218,14 @@ class Explainer::Runs {
  private:
   /// The expectations whose causes the runs must find, and the limit of events.
   using VerdictsKey = std::pair<std::vector<std::size_t>, std::uint64_t>;
+  /// The further runs for one expectation, in the order in which they are played.
+  struct Study {
+    Study(const WatchedRun& run, ExpectationIndex index, std::uint64_t most_events)
+        : durations(run, index, most_events) {}
+    std::optional<CalmRun> calm;
+    DurationStudy durations;
+    std::optional<RemedySearch> search;
+  };
 
   const Simulation& simulation() const { return run_.simulation(); }
   const Story& story() const { return run_.story(); }
@@ -240,6 +234,43 @@ class Explainer::Runs {
 
   bool needs_reruns(ExpectationIndex index) const {
     return may_repeat() && simulation().judge().judgements()[index.value].verdict != Verdict::not_reached;
+  }
+
+  bool wants_remedies(ExpectationIndex index) const {
+    return options_.finds_remedies && simulation().judge().judgements()[index.value].verdict == Verdict::failed;
+  }
+
+  /// Repeats the run without each fault, and analyses it. Returns false if it was paused.
+  bool begin_study(ExpectationIndex index, const KeepGoing& keep_going) {
+    const std::size_t e = index.value;
+    const OtherRuns& others = play_verdicts(key_of(index), keep_going);
+    if (!others.is_over()) return false;
+    const auto blamed = key_of(index).first.empty() ? std::nullopt : others.to_blame(e);
+    const bool has_failed = simulation().judge().judgements()[e].verdict == Verdict::failed;
+    const auto needed = needed_steps(simulation(), e, others);
+    auto analysis = analyse(e,
+                            {has_failed ? needed : std::vector<FaultId>(), blamed ? &*blamed : nullptr,
+                             weighty_steps(simulation(), e, others)},
+                            keep_going);
+    if (!analysis) return false;
+    Study& study =
+        studies_.try_emplace(e, missed_deadline(simulation(), e) ? *patient_ : run_, index, most_events())
+            .first->second;
+    if (const auto steps = disturbing_steps(simulation(), needed);
+        !steps.empty() && simulation().counters().events <= most_events())
+      study.calm.emplace(simulation(), steps);
+    study.durations.close_gaps(*analysis);
+    analyses_[e] = std::move(*analysis);
+    return true;
+  }
+
+  /// Requires that the other runs of the study are over, because they decide which lines are highlighted.
+  std::vector<RemedyLadder> ladders_of(ExpectationIndex index) {
+    if (!wants_remedies(index)) return {};
+    const Blueprint& blueprint = simulation().blueprint();
+    std::vector<LayerParameter> named = settings_of_steps(explain(index).steps, story(), blueprint);
+    for (LayerParameter& timer : studies_.at(index.value).durations.settings()) named.push_back(std::move(timer));
+    return remedy_ladders(blueprint, analyses_.at(index.value).levers, named, !options_.is_brief);
   }
 
   VerdictsKey key_of(ExpectationIndex index) const {
@@ -374,8 +405,7 @@ class Explainer::Runs {
   /// The run with a larger cause graph, if the first one was too small.
   std::optional<WatchedRun> detailed_;
   std::map<std::size_t, causes::Analysis> analyses_;
-  std::map<std::size_t, RemedySearch> remedies_;
-  std::map<std::size_t, DurationStudy> durations_;
+  std::map<std::size_t, Study> studies_;
 };
 
 Explainer::Explainer(std::shared_ptr<const Blueprint> blueprint, const ExplainerOptions& options)
@@ -400,7 +430,6 @@ Explanation Explainer::explain(const WhySubject& subject) const {
   if (!is_over()) return {.subject = subject, .progress = 0};
   runs_->require(subject);
   Explanation answer = std::visit([&](const auto& one) { return runs_->explain(one); }, subject);
-  add_details(answer, simulation(), story());
   answer.is_cut_short = runs_->is_cut_short();
   if (answer.is_cut_short)
     answer.lines.push_back({.text = say(kCutShort, time_text(simulation().now(), simulation().blueprint())),

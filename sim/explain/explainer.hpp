@@ -32,6 +32,8 @@ struct ExplainerOptions {
   bool is_brief = false;
   /// Expectations from this position on are left out of comparisons. A lesson adds some for its questions.
   std::size_t expectations = std::numeric_limits<std::size_t>::max();
+  /// False: an explanation tries no other settings.
+  bool finds_remedies = true;
 };
 
 /// Owns a run, and keeps the results of its repetitions. Use it from one thread.

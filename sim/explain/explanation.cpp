@@ -32,10 +32,11 @@ void write_events(TextPage& page, ExplanationLines events, Language language) {
   for (const ExplanationLine& line : events)
     width = std::max(width, 2 + display_width(line.when.in(language)));
   for (const ExplanationLine& line : events) {
-    const std::string number = line.number == 0 ? "" : fmt::format("  {}", line.number);
+    const std::string number =
+        line.number == 0 ? "" : fmt::format("{}{:2}", line.is_highlighted ? "▸" : " ", line.number);
     page.wrapped(
         fmt::format("{}{}  {}", number, pad_left(line.when.in(language), width), line.text.in(language)),
-        number.size() + width + 2);
+        display_width(number) + width + 2);
   }
 }
 
@@ -78,10 +79,13 @@ void write_block(TextPage& page, ExplanationLines block, const Explanation& expl
 
 Json in_two_languages(const UserText& text) { return {{"en", text.en}, {"es", text.in(Language::spanish)}}; }
 
+Json name_or_null(const std::string& name) { return name.empty() ? Json() : Json(name); }
+
 Json line_json(const ExplanationLine& line) {
   Json json{{"kind", std::string(name_of(line.kind))}, {"text", in_two_languages(line.text)}};
   if (line.time) json["t"] = ns(*line.time);
   if (line.is_minor) json["minor"] = true;
+  if (line.is_highlighted) json["highlighted"] = true;
   if (line.kind == LineKind::part) json["size"] = in_two_languages(line.when);
   for (const UserText& cell : line.cells) json["cells"].push(in_two_languages(cell));
   return json;
@@ -96,12 +100,13 @@ Json answer_json(const Explanation& explanation) {
     json["steps"].push({{"t", ns(step.time)},
                         {"text", in_two_languages(step.says)},
                         {"nodes", step.nodes},
-                        {"messages", messages}});
+                        {"messages", messages},
+                        {"highlighted", step.is_highlighted},
+                        {"subject", name_or_null(subject_key(step.subject))}});
   }
   return json;
 }
 
-Json name_or_null(const std::string& name) { return name.empty() ? Json() : Json(name); }
 Json row_or_null(causes::RowId row) { return row == causes::kNoRow ? Json() : Json(row); }
 
 Json group_json(const causes::Analysis::Group& group) {

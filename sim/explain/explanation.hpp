@@ -47,9 +47,11 @@ struct ExplanationLine {
   std::size_t number = 0;
   /// It is about the best remedy, which a front end may lay out itself.
   bool is_remedy = false;
+  /// As in AnswerStep.
+  bool is_highlighted = false;
 };
 
-/// One of at most five events that lead from the cause to the subject.
+/// One of the at most ten numbered lines of an answer: a decision, a fault or another recorded event.
 struct AnswerStep {
   SimTime time{};
   UserText says{};
@@ -61,6 +63,10 @@ struct AnswerStep {
   EventId event = kNoEvent;
   NodeId node = kNobody;
   FaultId fault = kNoFault;
+  /// It is a refusal, or lies on the recorded chain to the result.
+  bool is_highlighted = false;
+  /// The subject of a question about this line.
+  WhySubject subject = WhyChain{};
 };
 
 /// The word for a kind in JSON.
@@ -98,6 +104,10 @@ struct Remedy {
   bool does_harm = false;
   /// "With server.workers = 4", for readers without a command line.
   UserText change{};
+  /// The expectation holds in this run, but fails with longer faults or in a short hunt. `holds` is false.
+  bool only_fits_this_run = false;
+  /// A sentence about the longer faults that it has passed. May be empty.
+  UserText tested{};
 };
 
 struct Explanation {
@@ -123,7 +133,7 @@ struct Explanation {
   /// For an expectation: the paths that led to its verdict, and the settings that were tried.
   causes::Analysis analysis{};
   std::vector<Remedy> remedies{};
-  /// The short answer, which `lines` begin with. Both are empty if no cause is known.
+  /// The numbered lines, and the text of the highlighted one that says most. Each may be empty.
   UserText sentence{};
   std::vector<AnswerStep> steps{};
   /// The steps of the timeline without which the subject does not happen.

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -12,12 +11,11 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/causes/mark_reason.hpp"
-#include "sim/causes/path_text.hpp"
 #include "sim/causes/silence_text.hpp"
 #include "sim/causes/violating_operation.hpp"
 #include "sim/causes/why.hpp"
 #include "sim/explain/mark_index.hpp"
-#include "sim/explain/program_history.hpp"
+#include "sim/explain/rerun_text.hpp"
 #include "sim/explain/short_answer.hpp"
 #include "sim/report/report_text.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
@@ -109,7 +107,7 @@ void add_chain(Explanation& answer, const WhyChain& chain, const Story& story, c
   if (!chain.besides.empty()) answer.lines.push_back({PartKind::text, chain.besides, true});
 }
 
-/// The steps of the short answer replace the chain.
+/// The numbered lines replace the chain.
 void add_minor_chain(Explanation& answer, const WhyChain& chain, const Story& story,
                      const Blueprint& blueprint) {
   const std::size_t first = answer.lines.size();
@@ -174,89 +172,40 @@ void add_parts(Explanation& answer, const causes::Analysis::Group& group) {
   }
 }
 
-void add_groups(Explanation& answer, const Blueprint& blueprint) {
-  constexpr Text kOfGroup{"{0}: {1}.", "{0}: {1}."}, kBehindIt{"Mechanism", "Mecanismo"};
+/// Divides a number by the ends of its paths. Only the load of a bottleneck belongs to the short answer.
+void add_groups(Explanation& answer) {
+  constexpr Text kOfGroup{"{0}: {1}.", "{0}: {1}."}, kOnlyGroup{"The recorded path: {}.", "El camino registrado: {}."};
   const causes::Analysis& analysis = answer.analysis;
+  if (analysis.bottleneck && !analysis.bottleneck->load.empty())
+    answer.lines.push_back({PartKind::text, analysis.bottleneck->load, true});
+  const std::size_t first = answer.lines.size();
   // With one group, the heading has given the number already.
   if (!analysis.summary.empty() && (analysis.groups.size() > 1 || analysis.counted != "value"))
-    answer.lines.push_back({PartKind::text, analysis.summary, true});
+    answer.lines.push_back({PartKind::text, analysis.summary});
   for (std::size_t i = 0; i < std::min(analysis.groups.size(), causes::Analysis::kShown); ++i) {
     const causes::Analysis::Group& group = analysis.groups[i];
-    const std::size_t first = answer.lines.size();
-    // The answer's first sentence has the reason already.
-    if (analysis.groups.size() > 1 || !analysis.chain.steps.empty() || analysis.reason.empty())
-      answer.lines.push_back({PartKind::finding,
-                              say(kOfGroup, group.size.empty() ? say(kBehindIt) : group.size, group.says),
-                              true});
-    if (i == 0 && analysis.bottleneck && !analysis.bottleneck->load.empty())
-      answer.lines.push_back({PartKind::text, analysis.bottleneck->load});
-    // A small group is not worth an example.
-    if (group.end == "source" ||
-        (i != 0 && std::abs(group.amount) < std::abs(analysis.groups.front().amount) / 10))
-      continue;
-    add_events(answer, group.events, blueprint);
+    answer.lines.push_back(
+        {PartKind::text, group.size.empty() ? say(kOnlyGroup, group.says) : say(kOfGroup, group.size, group.says)});
     if (i == 0 && group.parts.size() > 1) add_parts(answer, group);
-    begin_paragraph(answer, first);
-    if (i != 0) make_minor(answer, first + 1);
   }
-  if (!analysis.rest.empty()) answer.lines.push_back({PartKind::text, analysis.rest, true});
+  if (!analysis.rest.empty()) answer.lines.push_back({PartKind::text, analysis.rest});
+  begin_paragraph(answer, first);
+  make_minor(answer, first);
 }
 
-/// A path to a missing write, a refusal or a stopped node does not show why nothing repaired it. Lists the
-/// last mark of each kind, unless only other steps led to it.
-void add_other_events(Explanation& answer, const Judgement& judgement, const Story& story,
-                      const Blueprint& blueprint) {
-  constexpr Text kOtherEvents{"Other events, which no recorded path links to the result:",
-                              "Otros eventos, que ningún camino registrado une con el resultado:"};
-  constexpr Text kWithItsReason{"{0}, because {1}", "{0}, porque {1}"};
-  constexpr std::size_t kMostKinds = 8;
-  const causes::Analysis& analysis = answer.analysis;
-  const std::string end = analysis.groups.empty() ? "" : analysis.groups.front().end;
-  // The path of a state that came too late may begin after the deadline.
-  const bool has_no_path = analysis.steps.empty() || analysis.steps.front().time > judgement.witness->time;
-  if (analysis.gaps.empty() && !has_no_path && end != "stale" && end != "down" && end != "decision") return;
-  const auto may_matter = [&](FaultId step) {
-    return has_no_path || std::ranges::count(analysis.faults, step) != 0;
-  };
-  SimTime from = has_no_path ? judgement.opened.value_or(kStart) : analysis.steps.front().time;
-  for (const FaultMoment& moment : story.moments())
-    if (may_matter(moment.fault)) from = std::min(from, moment.time);
-  std::set<std::pair<std::string_view, std::uint8_t>> kinds;
-  const auto is_new_kind = [&](const ToldMark& mark) {
-    return kinds.emplace(blueprint.protocols[mark.layer.index()]->name, mark.index).second;
-  };
-  for (const std::uint32_t mark : analysis.marks) {
-    if (mark >= story.marks().size()) continue;
-    is_new_kind(story.marks()[mark]);
-    for (const Reason& reason : story.marks()[mark].further)
-      if (reason.mark != SentMessage::kNoMark) is_new_kind(story.marks()[reason.mark]);
-  }
-  std::vector<ExplanationLine> lines;
-  for (auto mark = story.marks().rbegin();
-       mark != story.marks().rend() && mark->time > from && lines.size() < kMostKinds; ++mark) {
-    if (mark->time > judgement.witness->time ||
-        (!mark->faults.empty() && std::ranges::none_of(mark->faults, may_matter)) || !is_new_kind(*mark))
-      continue;
-    const UserText says = says_of(*mark, blueprint), reason = because_of(*mark, story, blueprint);
-    if (only_follows_another(*mark, story, blueprint)) continue;
-    lines.push_back({PartKind::occurrence, reason.empty() ? says : say(kWithItsReason, says, reason), false,
-                     mark->time, time_text(mark->time, blueprint)});
-  }
-  if (lines.empty()) return;
-  answer.lines.push_back({PartKind::text, say(kOtherEvents), true});
-  answer.lines.insert(answer.lines.end(), lines.rbegin(), lines.rend());
-  make_minor(answer, answer.lines.size() - lines.size() - 1);
-}
-
-void add_program_history(Explanation& answer, const std::vector<TimedLine>& history,
-                         const Blueprint& blueprint) {
-  constexpr Text kHistory{"The last events at these nodes:", "Los últimos eventos de estos nodos:"};
-  constexpr Text kHowToLink{
-      "netsplit cannot look inside your handlers. Mark each decision. If one follows from a timeout, call `missing` first.",
-      "netsplit no ve el interior de sus manejadores. Marque cada decisión. Si se debe a un plazo vencido, llame antes a `missing`."};
-  if (!history.empty()) answer.lines.push_back({PartKind::text, say(kHistory), true});
-  add_events(answer, history, blueprint);
-  if (!answer.analysis.gaps.empty()) answer.lines.push_back({PartKind::text, say(kHowToLink), true});
+/// The condition with its limit, and the whole figure, if the heading and the first failure lack them.
+void add_facts(Explanation& answer, const RunReport::Expected& row, const Simulation& simulation) {
+  constexpr Text kCondition{"condition: {}", "condición: {}"}, kInAll{"in all, {}", "en total, {}"};
+  if (!row.says.empty())
+    answer.lines.push_back({PartKind::detail, say(kCondition, in_each_language([&](Language language) {
+                                                    return claim_text(row, language);
+                                                  }))});
+  if (!row.first.empty()) answer.lines.push_back({PartKind::detail, row.first});
+  const UserText figure = figure_text(row.judgement, simulation.blueprint());
+  const bool is_unsaid = row.judgement.verdict == Verdict::held ||
+                         offence_in(simulation, row.number - 1).operation != nullptr;
+  if (is_unsaid && !figure.empty())
+    answer.lines.push_back({PartKind::detail, row.first.empty() ? figure : say(kInAll, figure)});
 }
 
 /// Lists the nodes of each occurrence, if the fault chooses them again each time.
@@ -310,7 +259,7 @@ Explanation expectation_details(const Simulation& simulation, const Story& story
   const ExpectationSpec& spec = simulation.blueprint().scenario.expectations[index];
   Explanation answer = with_heading(row, spec);
   std::vector<ExplanationLine>& lines = answer.lines;
-  if (!row.first.empty()) lines.push_back({PartKind::detail, row.first});
+  add_facts(answer, row, simulation);
   if (row.is_explained) lines.push_back({PartKind::detail, say(kScenarioNote, spec.fails)});
   for (const UserText& note : row.notes) lines.push_back({PartKind::detail, say(sentence::note, note)});
   answer.operations = row.operations;
@@ -324,33 +273,11 @@ Explanation expectation_details(const Simulation& simulation, const Story& story
     lines.push_back({PartKind::detail, say(*judgement.decided == *judgement.opened ? kWasTrue : kCameTrue,
                                            time_text(*judgement.decided, simulation.blueprint()))});
   }
-  const std::size_t first_group = lines.size();
-  add_groups(answer, simulation.blueprint());
-  if (!answer.chain.steps.empty()) make_minor(answer, first_group);
-  // A verdict is the mechanism. The steps name each fault that it needs, and a back-off would mislead.
-  const bool is_answered = !answer.chain.verdict.empty();
-  const std::size_t first_wait = lines.size();
-  if (judgement.decided)
-    add_waits_after_faults(answer, answer.analysis.faults, *judgement.decided, story, simulation.blueprint());
-  if (is_answered) make_minor(answer, first_wait);
-  for (const auto& gap : answer.analysis.gaps)
-    lines.push_back(
-        {.text = gap.says, .begins_paragraph = true, .is_minor = is_answered && gap.kind == "step"});
-  if (const auto history = program_history(simulation, story, index, answer.analysis))
-    add_program_history(answer, *history, simulation.blueprint());
+  add_groups(answer);
   if (judgement.verdict != Verdict::held && answer.chain.steps.empty() && !row.hint.empty() &&
       !row.is_explained)
     lines.push_back({PartKind::text, say(kScenarioHint, row.hint)});
   return answer;
-}
-
-void add_details(Explanation& answer, const Simulation& simulation, const Story& story) {
-  const auto* const index = std::get_if<ExpectationIndex>(&answer.subject);
-  if (index == nullptr || answer.lines.empty()) return;
-  if (const Judgement& judgement = simulation.judge().judgements()[index->value];
-      judgement.verdict == Verdict::failed && judgement.witness)
-    add_other_events(answer, judgement, story, simulation.blueprint());
-  put_details_last(answer);
 }
 
 Explanation describe_chain(const WhyChain& chain, const Story& story, const Blueprint& blueprint) {
@@ -367,8 +294,11 @@ void add_mark_events(Explanation& answer, const MarkLine& line, const Simulation
   answer.what = answer.chain.what;
   std::vector<UserText> findings;
   for (const ExplanationLine& finding : std::exchange(answer.lines, {})) findings.push_back(finding.text);
-  add_minor_chain(answer, answer.chain, story, blueprint);
   const ToldMark& mark = story.marks()[line.marks.front()];
+  constexpr Text kMarkHeading{"At {0}, {1}.", "A los {0}, {1}."};
+  answer.lines.push_back(
+      {PartKind::heading, say(kMarkHeading, time_text(mark.time, blueprint), says_of(mark, blueprint))});
+  add_minor_chain(answer, answer.chain, story, blueprint);
   add_waits_after_faults(answer, mark.faults, mark.time, story, blueprint);
   // A user cannot ask for one of two times that look the same.
   UserText last = time_text(mark.time, blueprint), times;

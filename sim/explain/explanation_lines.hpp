@@ -33,7 +33,4 @@ Explanation describe_fault(const Simulation& simulation, const Story& story, Fau
 void add_consequences(Explanation& answer, FaultId fault, const Deeds* anyway, const Simulation& simulation,
                       const Story& story);
 
-/// For a failed expectation, adds the events that may matter, although no path links them to the result.
-void add_details(Explanation& answer, const Simulation& simulation, const Story& story);
-
 }  // namespace netsplit

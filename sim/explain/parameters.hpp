@@ -1,11 +1,10 @@
 #pragma once
-// The parameters of a run's layers, and the same run with one of them changed.
+// The parameters of a run's layers, and their changes as values of --set.
 
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "sim/node/setting.hpp"
@@ -15,58 +14,62 @@ namespace netsplit {
 
 /// One value for a parameter of some layers that have the same name.
 struct ParameterChange {
-  std::vector<LayerId> layers;
-  std::pair<std::size_t, FieldValue> entry;
   /// For example, "server.workers" and "4".
   std::string setting, value;
+  /// The names of the layers' groups: "app, db".
+  std::string groups;
+  /// The values of --set: one, or one for each group if other groups have the layer too.
+  std::vector<std::string> sets;
 };
 
-/// A parameter of one layer, with its value at the start of the run.
+/// A parameter of one layer, with its value at the start of the run. A change also applies to the other groups
+/// that have this layer and this value.
 class LayerParameter {
  public:
   /// `name` may belong to the chosen alternative, as "queue.places" does. The blueprint must outlive it.
   LayerParameter(const Blueprint& blueprint, LayerId layer, std::string name);
 
+  LayerId layer() const { return layer_; }
   /// "server.workers"
-  std::string setting() const { return entry_->name + "." + name_; }
-  /// For the number of an alternative, this is the choice. Requires a declared name.
-  const FieldInfo& field() const;
-  /// Empty unless it is a count, a size or a time.
-  const std::optional<causes::SettingValue>& number() const { return number_; }
-  /// From now on, changes also apply to the other groups that have this layer and this number.
-  void widen(const Blueprint& blueprint);
+  std::string setting() const;
+  /// Null if the layer lacks the parameter, or has chosen another alternative.
+  const FieldInfo* field() const { return field_; }
+  /// Empty unless it is a count, a size, a share or a time.
+  std::optional<causes::SettingValue> number() const;
+  /// Whether the protocol lets a remedy move the number in that direction, which is `up` or `down`.
+  bool may_move(Tunable direction) const;
 
   /// Returns nothing if the number is out of range, or is the present one.
   std::optional<ParameterChange> with_number(std::int64_t number) const;
-  /// The other values of a flag, a word or a choice, in the order of their declaration. None is unsafe.
-  std::vector<ParameterChange> alternatives() const;
+  /// The other values that the protocol declares as remedies. A number has them only while it is 0.
+  std::vector<ParameterChange> declared_changes() const;
 
  private:
-  std::vector<LayerId> layers_;
-  const StackEntry* entry_;
+  /// As a scenario writes it. Empty for a value that no remedy changes.
+  std::string text() const;
+  ParameterChange with_text(const std::string& value) const;
+
+  const Blueprint* blueprint_;
+  LayerId layer_;
   std::string name_;
-  /// One node, which holds the values.
-  std::shared_ptr<const Population> sample_;
-  std::optional<causes::SettingValue> number_;
+  const FieldInfo* field_ = nullptr;
+  FieldValue value_;
 };
 
-/// All parameters of the layer, with the numbers of the chosen alternatives. They are
-/// widened.
+/// All parameters of the layer, with those of the chosen alternatives.
 std::vector<LayerParameter> parameters_of(const Blueprint& blueprint, LayerId layer);
 
-/// Returns null if the change makes the scenario invalid, or adds a warning about its model.
-std::shared_ptr<const Blueprint> with_change(const Blueprint& blueprint, const ParameterChange& change,
-                                             std::uint64_t seed, Duration longer_by = {});
+/// Reads the blueprint's scenario again with these values of --set, as `run` does. It keeps the blueprint's
+/// expectations. Returns nothing if a value is rejected.
+std::optional<Scenario> scenario_with(const Blueprint& blueprint, const std::vector<std::string>& sets);
 
-/// The same for several changes of `scenario`, which is a copy of the blueprint's own with other times.
-std::shared_ptr<const Blueprint> with_changes(Scenario scenario, const std::vector<ParameterChange>& changes,
-                                              const Blueprint& blueprint, std::uint64_t seed);
+/// Returns null if the changed scenario is invalid, or has a new warning about its model.
+std::shared_ptr<const Blueprint> changed_blueprint(std::optional<Scenario> scenario, const Blueprint& original,
+                                                   std::uint64_t seed);
 
 /// The change alone if its protocol has no new objection to it. Otherwise the change with the smallest
-/// change of a second number of the layer that removes the objection. Empty if there is none.
-std::vector<ParameterChange> permitted_changes(const Blueprint& blueprint, const ParameterChange& change);
-
-/// The values of --set that make the change: one, or one for each group if other groups have the layer too.
-std::vector<std::string> sets_of(const ParameterChange& change, const Blueprint& blueprint);
+/// declared change of a second number of the layer that removes the objection. Empty if there is none.
+std::vector<ParameterChange> permitted_changes(const Blueprint& blueprint, LayerId layer,
+                                               const ParameterChange& change);
 
 }  // namespace netsplit

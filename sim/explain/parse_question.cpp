@@ -347,6 +347,18 @@ std::optional<WhyChain> step_called(const std::string& text, const Simulation& s
       near ? say(sentence::read_did_you_mean, shown(*near, near->size())) : names_to_choose(wanted, faults));
 }
 
+/// Reads "1.4": an expectation, and a line of its answer. Nothing if a step or an expectation has that name.
+std::optional<std::pair<ExpectationIndex, std::size_t>> numbered_line(const std::string& text,
+                                                                      const Blueprint& blueprint) {
+  const std::size_t dot = text.find('.');
+  const auto line = dot == std::string::npos ? std::nullopt : parse_number<std::size_t>(text.substr(dot + 1));
+  if (!line || !parse_number<std::size_t>(text.substr(0, dot)) ||
+      std::ranges::count(blueprint.scenario.timeline, text, &Step::name) != 0 ||
+      std::ranges::count(blueprint.scenario.expectations, text, &ExpectationSpec::name) != 0)
+    return {};
+  return std::pair(ExpectationIndex{expectation_number(text.substr(0, dot), blueprint) - 1}, *line);
+}
+
 /// A subject that needs no run: a fault, an expectation or a key. Throws BadInput for an unknown word.
 std::optional<WhySubject> stated_subject(const std::string& text, const Blueprint& blueprint) {
   auto keyed = read_subject_key(text);
@@ -389,7 +401,12 @@ SubjectSearch::SubjectSearch(std::string text, Explainer& explainer)
     : text_(pasted::without_step_number(std::move(text))), explainer_(explainer) {
   const auto blueprint = explainer.simulation().shared_blueprint(), plain = with_plain_names(blueprint);
   const bool is_of_trace = pasted::is_trace_line(text_);
-  if (!is_of_trace) known_ = pasted::stated_subject(text_, *plain);
+  if (const auto line = pasted::numbered_line(text_, *plain)) {
+    known_ = line->first;
+    line_ = line->second;
+  } else if (!is_of_trace) {
+    known_ = pasted::stated_subject(text_, *plain);
+  }
   if (known_) return;
   RecordTest matches =
       is_of_trace ? pasted::record_in_trace(text_, plain) : pasted::record_in_sentence(text_, blueprint);
@@ -409,6 +426,13 @@ WhySubject SubjectSearch::result() const {
   if (awaits_record()) pasted::refuse_trace_line();
   const WhySubject subject = subject_of_record(*trail_->found(), explainer_.story());
   return std::holds_alternative<Record>(subject) ? trail_->chain() : subject;
+}
+
+WhySubject SubjectSearch::line_of(const Explanation& answer) const {
+  constexpr Text kNoSuchLine{"there is no line {0}; the answer has {1}", "no existe la línea {0}; la respuesta tiene {1}"};
+  if (line_ == 0 || line_ > answer.steps.size())
+    throw BadInput("why", say(kNoSuchLine, *line_, answer.steps.size()));
+  return answer.steps[*line_ - 1].subject;
 }
 
 WhySubject subject_of_record(const Record& record, const Story& story) {

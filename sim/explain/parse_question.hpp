@@ -21,12 +21,17 @@ class SubjectSearch {
   bool awaits_record() const;
   /// Requires that the run is over. Throws BadInput, with names to choose from, if nothing matches.
   WhySubject result() const;
+  /// For a text such as "1.4", result() is the expectation, and this returns the subject of that line of its
+  /// answer. Throws BadInput if the answer has no such line.
+  bool names_a_line() const { return line_.has_value(); }
+  WhySubject line_of(const Explanation& answer) const;
 
  private:
   std::string text_;
   const Explainer& explainer_;
   /// Set if the scenario alone identifies the subject.
   std::optional<WhySubject> known_;
+  std::optional<std::size_t> line_;
   std::optional<RecordTrail> trail_;
 };
 

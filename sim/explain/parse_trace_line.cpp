@@ -100,9 +100,13 @@ std::string_view behind_time(std::string_view text) {
 }
 
 std::string without_step_number(std::string text) {
-  const std::size_t number = std::min(text.find_first_not_of(' '), text.size()),
-                    time = text.find_first_not_of(' ', number + 1);
-  if (time != std::string::npos && time > number + 1 && is_digit(text[number]) && is_digit(text[time]))
+  std::size_t number = std::min(text.find_first_not_of(' '), text.size());
+  for (const std::string_view sign : {"▸", ">"})
+    if (text.compare(number, sign.size(), sign) == 0) number += sign.size();
+  number = std::min(text.find_first_not_of(' ', number), text.size());
+  const std::size_t end = std::min(text.find_first_not_of("0123456789", number), text.size()),
+                    time = text.find_first_not_of(' ', end);
+  if (time != std::string::npos && time > end && end > number && end - number <= 2 && is_digit(text[time]))
     text.erase(0, time);
   return text;
 }

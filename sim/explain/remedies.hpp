@@ -4,31 +4,27 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <limits>
 #include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/causes/analysis.hpp"
 #include "sim/explain/explanation.hpp"
-#include "sim/explain/parameters.hpp"
+#include "sim/explain/remedy_ladders.hpp"
 #include "sim/explain/remedy_run.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit {
 
-/// Moves each lever and each parameter by a factor of 2, 4 and 8, until the expectation holds. A change must
-/// keep the start of the run and its service, and must also hold when the faults come at other times.
+/// Climbs each ladder until the expectation holds. A change must keep the start of the run and its service. It
+/// must also hold when the faults come at other times, and when they last three times as long. Each run reads
+/// the scenario with the values of --set that the answer prints.
 class RemedySearch {
  public:
   /// `simulation` must be finished and must outlive this object. No run begins after `most_events`.
   /// Only the first `stated` expectations are the user's; a lesson adds others.
-  RemedySearch(const Simulation& simulation, ExpectationIndex expectation, std::vector<causes::Lever> levers,
+  RemedySearch(const Simulation& simulation, ExpectationIndex expectation, std::vector<RemedyLadder> ladders,
                std::uint64_t most_events, std::size_t stated);
-  /// Also tries the other parameters of the layers on the paths, beginning with the layers that `waited`.
-  /// Call it before play().
-  void vary(const causes::Analysis& analysis, const Story& story, const std::vector<LayerId>& waited);
 
   /// Continues until the last run ends. Returns false if `keep_going` paused it.
   bool play(const std::function<bool()>& keep_going);
@@ -36,55 +32,50 @@ class RemedySearch {
   bool is_over() const { return next_ == ladders_.size(); }
   /// In [0, 1].
   double share() const;
-  /// The three smallest changes that hold, and otherwise the last run of each lever. Requires is_over().
+  /// The three best changes that hold. Then the changes that only fit this run, and the last run of each
+  /// lever. Requires is_over().
   const std::vector<Remedy>& remedies() const { return remedies_; }
 
  private:
-  struct Rung {
-    /// A change of a flag or a word counts as a factor of 3.
+  /// The last run of a ladder that failed, or its change that has passed all checks.
+  struct Result {
+    Remedy remedy;
+    RemedyLadder::Source source = RemedyLadder::Source::declared;
     std::int64_t factor = 0;
-    /// Empty for a speed or a bandwidth.
-    std::optional<ParameterChange> change{};
-    /// The time that the change adds. It may only move the failure past the end of the run.
-    Duration delay{0};
   };
-  /// The changes of one setting in one direction, the smallest first.
-  struct Ladder {
-    std::vector<Rung> rungs;
-    std::optional<causes::Lever> lever{};
-    /// The last run that failed, or the change that has passed all checks.
-    std::optional<Remedy> result{};
-    std::size_t rung = 0;
-  };
-
   /// A run that confirms a change.
   struct Check {
+    enum class Kind : std::uint8_t { other_time, longer_faults, hunt };
+    Kind kind = Kind::other_time;
     std::uint64_t seed = 0;
-    Duration shift{0}, longer_by{0};
+    Retiming times{};
   };
   /// One change, from its first run to its last check.
   struct Attempt {
     Remedy remedy;
-    /// Without any, the change is `lever_step`.
-    std::vector<ParameterChange> changes;
-    Step lever_step;
-    /// The checks that it has yet to pass. They may show no harm but the known ones.
-    std::vector<Check> checks;
-    std::vector<std::string> known_harms;
+    /// The checks that it has yet to pass, the next one last.
+    std::vector<Check> checks{};
+    /// The harms that the answer names already.
+    std::vector<std::string> known_harms{};
   };
 
+  const RemedyLadder& ladder() const { return ladders_[next_]; }
+  bool is_lever() const { return ladder().source == RemedyLadder::Source::bottleneck; }
   /// Whether the expectation is an `eventually`.
   bool awaits() const;
+  /// Whether it is an invariant, or forbids a state at all times.
+  bool is_about_safety() const;
   bool find_start(const std::function<bool()>& keep_going);
   /// Begins an attempt. Returns false if the protocol forbids the value.
-  bool describe_change(const Ladder& ladder);
-  std::vector<Check> checks_of(const Ladder& ladder) const;
-  void add_ladder(const LayerParameter& parameter, const causes::Lever& lever, bool is_declared);
+  bool describe_change();
+  std::vector<Check> checks_of_change() const;
   /// Returns false if the setting cannot move that far.
-  bool begin_run(const Ladder& ladder);
-  /// These two return whether the ladder needs another run.
-  bool judge_run(Ladder& ladder);
-  bool judge_check(Ladder& ladder);
+  bool begin_run();
+  /// These three return whether the ladder needs another run.
+  bool judge_run();
+  bool judge_check();
+  bool reject(Check::Kind kind);
+  void keep_result();
   void choose_remedies();
 
   const Simulation& simulation_;
@@ -92,26 +83,28 @@ class RemedySearch {
   /// The first disturbance, and the state of the original run before it.
   SimTime first_;
   std::optional<RemedyRun::Start> start_;
-  /// The ladders of the layers on the paths come first.
-  std::vector<Ladder> ladders_;
-  std::size_t first_off_path_ = std::numeric_limits<std::size_t>::max();
-  std::uint64_t events_left_, events_to_vary_;
-  std::size_t next_ = 0;
+  std::vector<RemedyLadder> ladders_;
+  /// By ladder.
+  std::vector<std::optional<Result>> results_;
+  std::uint64_t events_left_;
+  /// The current ladder, and its current rung.
+  std::size_t next_ = 0, rung_ = 0;
   std::unique_ptr<RemedyRun> playing_;
   /// The current one, or the last one.
   Attempt attempt_;
-  /// The name of the last refusal in the original run.
-  std::string refusal_;
   std::vector<Remedy> remedies_;
 };
 
 /// The flags of a remedy, as a shell needs them.
 std::string set_flags(const Remedy& remedy);
 
-/// Says what gets worse, and what was not tested. Requires a remedy that holds.
+/// Says what gets worse, and what was tested. Requires a remedy that holds.
 UserText price_text(const Remedy& remedy);
 
 /// Adds the sentences for the answer's remedies, or says that there is none.
 void add_remedy_lines(Explanation& answer);
+
+/// Points to `review`, if it knows a system of the scenario.
+void add_review_line(Explanation& answer, const Blueprint& blueprint);
 
 }  // namespace netsplit

@@ -6,6 +6,7 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/shell_word.hpp"
 #include "sim/explain/remedies.hpp"
 #include "sim/words/words.hpp"
 
@@ -16,8 +17,8 @@ constexpr Text kNoRemedy{"netsplit found no remedy among the settings that it tr
                          "netsplit no encontró ningún remedio entre los ajustes que probó."};
 constexpr Text kNoHarmlessRemedy{"netsplit found no harmless remedy.",
                                  "netsplit no encontró ningún remedio inocuo."};
-constexpr Text kNoPrice{"Nothing gets worse in this scenario. Other faults were not tested.",
-                        "En este escenario no empeora nada. No se probaron otros fallos."};
+constexpr Text kSeeReview{"To test settings against all usual faults, give your {} to `review`.",
+                          "Para probar los ajustes con todos los fallos habituales, pase su {} a `review`."};
 constexpr Text kOnlyThisScenario{"Other faults were not tested.", "No se probaron otros fallos."};
 
 /// Such a value of --set begins with a JSON pointer, and contains JSON.
@@ -28,13 +29,12 @@ bool adds_a_step(const std::string& set) { return set.starts_with('/'); }
 std::string set_flags(const Remedy& remedy) {
   std::string flags;
   for (const std::string& set : remedy.sets)
-    flags += fmt::format(fmt::runtime(adds_a_step(set) ? "{}--set '{}'" : "{}--set {}"),
-                         flags.empty() ? "" : " ", set);
+    flags += fmt::format("{}--set {}", flags.empty() ? "" : " ", shell_word(set));
   return flags;
 }
 
 UserText price_text(const Remedy& remedy) {
-  return remedy.price.empty() ? say(kNoPrice) : joined(remedy.price, " ", say(kOnlyThisScenario));
+  return joined(joined(remedy.price, " ", remedy.tested), " ", say(kOnlyThisScenario));
 }
 
 void add_remedy_lines(Explanation& answer) {
@@ -48,17 +48,23 @@ void add_remedy_lines(Explanation& answer) {
     const bool is_best = has_one && &remedy == answer.remedies.data();
     const std::size_t first = answer.lines.size();
     answer.lines.push_back(
-        {is_best && is_harmless ? Kind::finding : Kind::text, remedy.says, is_harmless || !is_best});
+        {is_best && is_harmless ? Kind::finding : Kind::text, remedy.says,
+ is_best ? is_harmless : !remedy.only_fits_this_run});
     // A new step of the timeline is too long for a sentence, and must not be wrapped.
     if (remedy.holds && adds_a_step(remedy.sets.front()))
       answer.lines.push_back({Kind::status, both("  " + set_flags(remedy))});
     if (is_best) answer.lines.push_back({Kind::text, price_text(remedy)});
     else if (!remedy.price.empty()) answer.lines.push_back({Kind::text, remedy.price});
     for (std::size_t i = first; i < answer.lines.size(); ++i) {
-      answer.lines[i].is_minor = !is_best;
+      answer.lines[i].is_minor = !is_best && !remedy.only_fits_this_run;
       answer.lines[i].is_remedy = is_best;
     }
   }
+}
+
+void add_review_line(Explanation& answer, const Blueprint& blueprint) {
+  if (const std::string_view file = reviewed_file(blueprint); !file.empty())
+    answer.lines.push_back({.text = say(kSeeReview, file), .begins_paragraph = true});
 }
 
 }  // namespace netsplit

@@ -159,4 +159,16 @@ std::vector<std::string> harms_of(const Simulation& simulation) {
   return names;
 }
 
+UserText harms_beyond(const Simulation& simulation, const std::vector<std::string>& known) {
+  RunEnding ending = ending_of(simulation);
+  const auto is_known = [&](const RunEnding::Amount& amount) {
+    return std::ranges::count(known, ending.entry(amount).name) != 0;
+  };
+  std::erase_if(ending.bad_states, is_known);
+  UserText text;
+  for (const RunEnding::Amount& harm : ending.harms)
+    if (!is_known(harm)) text = joined(text, "; ", amount_text(ending, harm, simulation.blueprint()));
+  return joined(text, "; ", bad_state_text(ending));
+}
+
 }  // namespace netsplit

@@ -28,5 +28,7 @@ RemedyPrice price_of_change(const Simulation& before, const Simulation& after, s
 
 /// The names of the harms, and of the bad states at the end.
 std::vector<std::string> harms_of(const Simulation& simulation);
+/// Describes those of them whose names are not `known`. May be empty.
+UserText harms_beyond(const Simulation& simulation, const std::vector<std::string>& known);
 
 }  // namespace netsplit

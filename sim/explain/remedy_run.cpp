@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/base/invariant.hpp"
 #include "sim/node/withheld.hpp"
 #include "sim/run/run_briefly.hpp"
 
@@ -51,19 +50,43 @@ bool has_random_times(const Scenario& scenario) {
   });
 }
 
-Scenario shifted(const Blueprint& blueprint, SimTime first, Duration shift) {
-  Scenario scenario = blueprint.scenario;
-  const auto move = [&](Duration& time) { time += kStart + time >= first ? shift : Duration{0}; };
+void retime(Scenario& scenario, const Blueprint& blueprint, SimTime first, const Retiming& times) {
+  const auto scale = [&](Duration& time) { time = time / 100 * times.percent + time % 100 * times.percent / 100; };
+  const auto scale_law = [&](Law& law) {
+    if (auto* const fixed = std::get_if<Constant>(&law)) scale(fixed->value);
+    if (auto* const range = std::get_if<Uniform>(&law))
+      for (Duration* const end : {&range->low, &range->high}) scale(*end);
+  };
+  const auto move = [&](Duration& time) {
+    if (kStart + time < first) return;
+    Duration since = kStart + time - first;
+    scale(since);
+    time = first - kStart + since + times.shift;
+  };
+  const bool moves_steps = !has_random_times(scenario);
   move(scenario.length);
+  scenario.length += times.longer_by;
+  move(scenario.measure_from);
   for (Step& step : scenario.timeline) {
-    if (step.moment.kind != Moment::Kind::at) continue;
-    auto* const time = std::get_if<Constant>(&step.moment.at);
-    INVARIANT(time != nullptr, "a shifted step has a fixed time");
-    move(time->value);
+    if (step.moment.kind == Moment::Kind::at && moves_steps) move(std::get<Constant>(step.moment.at).value);
+    // Commands keep their pace, because they are the load.
+    if (effect_of(step.verb) == VerbEffect::gives_commands) continue;
+    scale_law(step.moment.delay);
+    if (step.lasts) scale(*step.lasts);
+    if (step.every) scale(*step.every);
+    std::visit(
+        [&](auto& verb) {
+          if constexpr (requires { verb.away; }) scale(verb.away);
+          if constexpr (requires { verb.change.reorder; })
+            if (times.scales_delays && verb.change.reorder) scale_law(verb.change.reorder->by);
+        },
+        step.verb);
   }
   const auto move_text = [&](std::optional<ExpectationSpec::Source>& source, const WindowMoment& moment) {
-    if (source && moment.kind == WindowMoment::Kind::time && moment.time >= first)
-      source->text = fmt::format("{}ns", (moment.time - kStart + shift).count());
+    if (!source || moment.kind != WindowMoment::Kind::time) return;
+    Duration time = moment.time - kStart;
+    move(time);
+    source->text = fmt::format("{}ns", time.count());
   };
   for (std::size_t e = 0; e < scenario.expectations.size(); ++e) {
     ExpectationSpec& spec = scenario.expectations[e];
@@ -73,7 +96,6 @@ Scenario shifted(const Blueprint& blueprint, SimTime first, Duration shift) {
     move_text(spec.from ? spec.from : spec.after, window.begin);
     if (window.until) move_text(spec.until, *window.until);
   }
-  return scenario;
 }
 
 RemedyRun::RemedyRun(std::shared_ptr<const Blueprint> blueprint, SimTime first)
@@ -85,26 +107,6 @@ void RemedyRun::play_briefly() {
   const SimTime until = awaits_start ? first_ - Duration{1} : simulation_.blueprint().end();
   run_briefly(simulation_, kEventsAtOnce, until);
   if (awaits_start && simulation_.now() >= until) start_ = start_of(simulation_);
-}
-
-void RemedyRun::on(const Record& record) {
-  if (record.kind == RecordKind::mark) refusal_.note({record.layer, record.index}, simulation_.blueprint());
-}
-
-void LastRefusal::note(MarkRef made, const Blueprint& blueprint) {
-  const auto& protocols = blueprint.protocols;
-  const MarkInfo& mark = protocols[made.layer.index()]->marks[made.mark];
-  const auto [declared, is_new] = withheld_.try_emplace(made);
-  if (is_new) declared->second = read_withheld(mark).value_or(std::vector<Withheld>{});
-  for (const Withheld& one : declared->second) {
-    const auto is_its_role = [&](const auto& protocol) { return is_exclusive_role(*protocol, one.state); };
-    if (one.at == Withheld::At::others && one.state == role_) name_.clear();
-    if (one.at == Withheld::At::field && std::ranges::any_of(protocols, is_its_role) &&
-        !is_its_role(protocols[made.layer.index()])) {
-      name_ = mark.name;
-      role_ = one.state;
-    }
-  }
 }
 
 void expect_at_end(Scenario& scenario, std::size_t expectation) {

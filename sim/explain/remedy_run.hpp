@@ -1,14 +1,11 @@
 #pragma once
 // One run of the search for remedies, and its scenario.
 
-#include <functional>
-#include <map>
+#include <cstdint>
 #include <memory>
 #include <optional>
-#include <string>
 #include <vector>
 
-#include "sim/node/withheld.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit {
@@ -17,25 +14,23 @@ namespace netsplit {
 SimTime first_disturbance(const Simulation& simulation);
 
 bool has_random_times(const Scenario& scenario);
-/// The same scenario with each step and each expectation from `first` on moved by `shift`. Requires steps
-/// without random times.
-Scenario shifted(const Blueprint& blueprint, SimTime first, Duration shift);
 
-/// The last mark with which a manager refused a role such as `primary`, unless a node has taken it since.
-class LastRefusal {
- public:
-  void note(MarkRef made, const Blueprint& blueprint);
-  /// Empty if there is none.
-  const std::string& name() const { return name_; }
-
- private:
-  std::string name_, role_;
-  /// The declarations of the marks that it has seen.
-  std::map<MarkRef, std::vector<Withheld>> withheld_;
+/// Other times for the faults of a scenario.
+struct Retiming {
+  Duration shift{0};
+  /// Scales the length of each fault, and all times after the first disturbance.
+  std::int64_t percent = 100;
+  /// Also scales the times by which a fault holds messages back.
+  bool scales_delays = false;
+  Duration longer_by{0};
 };
 
+/// Moves the steps and the expectations from `first` on. `scenario` must have the blueprint's expectations. If
+/// a step has a random time, no step moves.
+void retime(Scenario& scenario, const Blueprint& blueprint, SimTime first, const Retiming& times);
+
 /// A run that notes who runs and leads just before its first disturbance.
-class RemedyRun final : private Observer {
+class RemedyRun {
  public:
   /// For each node: whether it is up, and then whether it has each role that only one node should have.
   using Start = std::vector<bool>;
@@ -47,14 +42,8 @@ class RemedyRun final : private Observer {
   void play_briefly();
   /// Nothing before the first disturbance, and in a run without one.
   const std::optional<Start>& start() const { return start_; }
-  /// From now on, notes the refusals of roles such as `primary`. Call it before the run.
-  void watch_refusals() { simulation_.observe(this); }
-  const LastRefusal& last_refusal() const { return refusal_; }
 
  private:
-  void on(const Record& record) override;
-
-  LastRefusal refusal_;
   Simulation simulation_;
   SimTime first_;
   std::optional<Start> start_;

@@ -15,24 +15,17 @@ namespace {
 constexpr Text kCauseIs{"Tested: without {0}, {1}.", "Comprobado: sin {0}, {1}."};
 constexpr Text kCausesAre{"Tested: without any one of {0}, {1}.",
                           "Comprobado: basta quitar uno de los fallos {0} y {1}."};
+constexpr Text kFigure{"{0} is {1}", "{0} vale {1}"};
 constexpr Text kCausesListed{"{0} and {1}", "{0} y {1}"};
 constexpr Text kWithoutHolds{"the expectation holds", "la expectativa se cumple"};
 constexpr Text kWithoutFails{"the expectation fails", "la expectativa no se cumple"};
-constexpr Text kWithoutOtherValue{"Without {0}, {1} is {2} instead of {3}.",
-                                  "Sin {0}, {1} vale {2} en vez de {3}."};
-constexpr Text kWithoutOtherNodes{"Without {0}, the condition is true of {1} of {3} nodes instead of {2}.",
-                                  "Sin {0}, la condición es cierta en {1} de {3} nodos, en vez de en {2}."};
-constexpr Text kWithoutNeither{"The cause is not {}: the expectation also fails without it.",
-                               "La causa no es {}: sin ese fallo la expectativa tampoco se cumple."};
+constexpr Text kWithoutOtherValue{"Tested: without {0}, {1} is {2} instead of {3}.", "Comprobado: sin {0}, {1} vale {2} en vez de {3}."};
+constexpr Text kWithoutOtherNodes{"Tested: without {0}, the condition is true of {1} of {3} nodes instead of {2}.", "Comprobado: sin {0}, la condición es cierta en {1} de {3} nodos, en vez de en {2}."};
+constexpr Text kWithoutNeither{"Tested: the expectation also fails without {}.", "Comprobado: sin {}, la expectativa tampoco se cumple."};
 constexpr Text kWithoutNoneAlone{
-    "No single fault is necessary: the expectation still fails if any one of them is left out.",
-    "Ningún fallo es imprescindible: al quitar cualquiera de ellos, la expectativa sigue sin cumplirse."};
-constexpr Text kWithoutAny{"The expectation also fails without any fault.",
-                           "La expectativa tampoco se cumple sin ningún fallo."};
-constexpr Text kNotInList{"The recorded events do not lead back to {}, so they explain only a part of this.",
-                          "Los eventos registrados no llevan hasta {}, así que solo explican una parte."};
-constexpr Text kSpareInList{"The list leads back to {}, but the expectation also fails without it.",
-                            "La lista lleva hasta {}, pero sin ese fallo la expectativa tampoco se cumple."};
+    "Tested: the expectation still fails if any one of the faults is left out.",
+    "Comprobado: al quitar uno cualquiera de los fallos, la expectativa sigue sin cumplirse."};
+constexpr Text kWithoutAny{"Tested: the expectation also fails without any fault.", "Comprobado: la expectativa tampoco se cumple sin ningún fallo."};
 constexpr Text kSpare{"It also fails without {}.", "Sin {} tampoco se cumple."};
 constexpr Text kAlsoNeeds{"Without {1:|any one of }{0}, the expectation holds.",
                           "Sin {1:|uno cualquiera de los fallos }{0}, la expectativa se cumple."};
@@ -107,11 +100,6 @@ bool helps_requests(const OtherRuns::One& one, bool is_of_requests, const Bluepr
   return is_of_requests && !one.toll && !is_resize;
 }
 
-/// A command without a name, such as the first request of a run.
-bool sets_the_scene(FaultId step, const Blueprint& blueprint) {
-  return effect_of(blueprint.step(step).verb) == VerbEffect::gives_commands && !blueprint.step(step).named;
-}
-
 UserText listed_faults(const std::vector<UserText>& faults) {
   UserText all;
   for (std::size_t i = 0; i + 1 < faults.size(); ++i) all = joined(all, ", ", faults[i]);
@@ -126,13 +114,13 @@ struct ChainCheck {
   UserText spare;
 };
 
-/// `named`: further faults that count as named by the chain.
-ChainCheck check_chain(const WhyChain& chain, std::vector<FaultId> named, const Simulation& simulation,
+ChainCheck check_chain(const WhyChain& chain, const Simulation& simulation,
                        std::size_t expectation, const OtherRuns& others) {
   if (chain.steps.empty() || chain.is_only_meanwhile ||
       simulation.judge().judgements()[expectation].verdict != Verdict::failed)
     return {};
   const Blueprint& blueprint = simulation.blueprint();
+  std::vector<FaultId> named;
   for (const WhyStep& step : chain.steps) add_fault(named, step.fault);
   for (const WhyChain& other : chain.also)
     for (const WhyStep& step : other.steps) add_fault(named, step.fault);
@@ -160,6 +148,14 @@ ChainCheck check_chain(const WhyChain& chain, std::vector<FaultId> named, const 
 bool is_repair(FaultId step, const Blueprint& blueprint) {
   return step.index() < blueprint.steps.size() &&
          traits_of(blueprint.step(step).verb).role == VerbRole::repair;
+}
+
+bool sets_the_scene(FaultId step, const Blueprint& blueprint) {
+  return effect_of(blueprint.step(step).verb) == VerbEffect::gives_commands && !blueprint.step(step).named;
+}
+
+bool awaits_reaction(const ExpectationSpec& spec) {
+  return spec.mode == ExpectationSpec::Mode::eventually && spec.after.has_value();
 }
 
 std::vector<FaultId> without_repairs(std::vector<FaultId> causes, const Blueprint& blueprint) {
@@ -202,39 +198,28 @@ std::vector<FaultId> weighty_steps(const Simulation& simulation, std::size_t exp
   return steps;
 }
 
-UserText gap_in_chain(const Simulation& simulation, const Story& story, std::size_t expectation,
-                      const OtherRuns& others) {
-  const WhyChain chain = why_expectation(simulation, story, expectation, others);
-  std::vector<FaultId> named = chain.faults_besides;
-  for (const WhyChain& other : chain.also) add_faults(named, other.faults_besides);
-  const ChainCheck check = check_chain(chain, std::move(named), simulation, expectation, others);
-  return joined(check.spare.empty() ? UserText{} : say(kSpareInList, check.spare), " ",
-                check.beyond.empty() ? UserText{} : say(kNotInList, listed_faults(check.beyond)));
-}
-
-UserText spare_cause(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
-                     const OtherRuns& others) {
-  const ChainCheck check = check_chain(chain, {}, simulation, expectation, others);
-  return check.spare.empty() ? UserText{} : say(kSpareInList, check.spare);
-}
-
-UserText further_causes(const Simulation& simulation, const Story& story, std::size_t expectation,
-                        const OtherRuns& others) {
-  return further_causes(why_expectation(simulation, story, expectation, others), simulation, expectation,
-                        others);
-}
-
 UserText further_causes(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
                         const OtherRuns& others) {
-  const ChainCheck check = check_chain(chain, {}, simulation, expectation, others);
+  const ChainCheck check = check_chain(chain, simulation, expectation, others);
   if (check.beyond.empty()) return {};
   return joined(check.spare.empty() ? UserText{} : say(kSpare, check.spare), " ",
                 say(kAlsoNeeds, listed_faults(check.beyond), check.beyond.size()));
 }
 
-UserText cause_text(const std::vector<UserText>& faults, const Text& outcome) {
-  if (faults.size() == 1) return say(kCauseIs, faults.front(), say(outcome));
-  return say(kCausesAre, listed_faults(faults), say(outcome));
+UserText figure_text(const Judgement& judgement, const Blueprint& blueprint) {
+  // The first moment at which an `always` fails says nothing about the size of the failure.
+  if (!judgement.witness || judgement.witness->event != kNoEvent || judgement.witness->readings.empty())
+    return {};
+  const Finding& first = judgement.witness->readings.front();
+  if (!first.value || first.value->type != ValueType::number) return {};
+  return say(kFigure, first.text,
+             UserText{words_of(*first.value, blueprint, Language::english),
+                      words_of(*first.value, blueprint, Language::spanish)});
+}
+
+UserText cause_text(const std::vector<UserText>& faults, const UserText& outcome) {
+  if (faults.size() == 1) return say(kCauseIs, faults.front(), outcome);
+  return say(kCausesAre, listed_faults(faults), outcome);
 }
 
 std::vector<UserText> without_each_fault(const Simulation& simulation, std::size_t expectation,
@@ -266,20 +251,20 @@ std::vector<UserText> without_each_fault(const Simulation& simulation, std::size
   }
   causes.reserve(needed.size());
   for (const FaultId fault : needed) causes.push_back(named(fault));
-  if (!causes.empty())
-    told.insert(told.begin(),
-                cause_text(causes, was.verdict == Verdict::held ? kWithoutFails : kWithoutHolds));
-  // A reaction to a fault is not expected without that fault.
-  const ExpectationSpec& spec = simulation.blueprint().scenario.expectations[expectation];
-  const bool awaits_reaction = spec.mode == ExpectationSpec::Mode::eventually && spec.after.has_value();
-  if (causes.empty() && !awaits_reaction && others.fails_without_faults(expectation))
+  UserText outcome = say(was.verdict == Verdict::held ? kWithoutFails : kWithoutHolds);
+  for (const OtherRuns::One& one : others.runs())
+    if (needed == std::vector{one.fault})
+      outcome = joined(outcome, ": ", figure_text(one.judgements[expectation], simulation.blueprint()));
+  if (!causes.empty()) told.insert(told.begin(), cause_text(causes, outcome));
+  const bool is_reaction = awaits_reaction(simulation.blueprint().scenario.expectations[expectation]);
+  if (causes.empty() && !is_reaction && others.fails_without_faults(expectation))
     told.insert(told.begin(), say(kWithoutAny));
   // Without the step that begins a transfer, there is no time to judge.
   const auto is_untested = [&](const OtherRuns::One& one) {
     return one.judgements[expectation].verdict == Verdict::not_reached;
   };
   if (std::ranges::all_of(others.runs(), is_untested)) return told;
-  if (told.empty() && !is_any_repair && !awaits_reaction && others.is_complete() && !others.runs().empty() &&
+  if (told.empty() && !is_any_repair && !is_reaction && others.is_complete() && !others.runs().empty() &&
       was.verdict == Verdict::failed)
     told.push_back(others.runs().size() == 1 ? say(kWithoutNeither, named(others.runs()[0].fault))
                                              : say(kWithoutNoneAlone));

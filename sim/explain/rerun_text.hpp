@@ -11,11 +11,18 @@ namespace netsplit {
 
 /// Whether the step ends a fault, as `heal` and `restart` do.
 bool is_repair(FaultId step, const Blueprint& blueprint);
+/// Whether the step is a command without a name, such as the first request of a run.
+bool sets_the_scene(FaultId step, const Blueprint& blueprint);
+/// Whether the expectation awaits a reaction to a step. It also fails without that step, which proves nothing.
+bool awaits_reaction(const ExpectationSpec& spec);
 /// Leaves out the repairs, unless there is no other cause. A fault with `for` includes its end too.
 std::vector<FaultId> without_repairs(std::vector<FaultId> causes, const Blueprint& blueprint);
 
+/// The first number that a `finally` or an `at` has read: "request.outage is 11 s". Otherwise empty.
+UserText figure_text(const Judgement& judgement, const Blueprint& blueprint);
+
 /// "Tested: without «cut», OUTCOME." Requires at least one fault.
-UserText cause_text(const std::vector<UserText>& faults, const Text& outcome);
+UserText cause_text(const std::vector<UserText>& faults, const UserText& outcome);
 
 /// Names the faults without which the verdict or its value is different. Otherwise says that no fault makes a
 /// difference, or that the runs were skipped.
@@ -30,18 +37,8 @@ std::vector<FaultId> needed_steps(const Simulation& simulation, std::size_t expe
 std::vector<FaultId> weighty_steps(const Simulation& simulation, std::size_t expectation,
                                    const OtherRuns& others);
 
-/// Says that the failure does not need the first cause of the chain. Empty if it does.
-UserText spare_cause(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
-                     const OtherRuns& others);
-
-/// Names the faults without which a failed expectation holds, if no recorded event leads to them.
+/// For a report: names the faults without which a failed expectation holds, if the chain does not name them.
 /// Empty if there are none.
-UserText gap_in_chain(const Simulation& simulation, const Story& story, std::size_t expectation,
-                      const OtherRuns& others);
-
-/// For a report: the same for faults that the steps of the reason do not name.
-UserText further_causes(const Simulation& simulation, const Story& story, std::size_t expectation,
-                        const OtherRuns& others);
 UserText further_causes(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
                         const OtherRuns& others);
 

@@ -10,9 +10,7 @@
 #include "sim/run/setup/without_step.hpp"
 
 namespace netsplit {
-namespace {
 
-/// Faults that did something, in the order of the file.
 std::vector<FaultId> faults_at_work(const Simulation& simulation) {
   std::vector<FaultId> faults;
   for (const Receipt& receipt : simulation.receipts())
@@ -22,7 +20,12 @@ std::vector<FaultId> faults_at_work(const Simulation& simulation) {
   return faults;
 }
 
-}  // namespace
+std::shared_ptr<const Blueprint> without_all(const Simulation& simulation, const std::vector<FaultId>& steps) {
+  std::shared_ptr<const Blueprint> blueprint = simulation.shared_blueprint();
+  for (const FaultId step : steps)
+    blueprint = without(*blueprint, step, simulation.receipts()[step.index()].last_end);
+  return blueprint;
+}
 
 std::vector<std::size_t> open_expectations(const Simulation& simulation, const Story& story) {
   std::vector<std::size_t> open;
@@ -80,11 +83,7 @@ void OtherRuns::play(const std::function<bool()>& keep_going) {
 }
 
 std::shared_ptr<const Blueprint> OtherRuns::next_blueprint() const {
-  const auto ended = [&](FaultId fault) { return simulation_.receipts()[fault.index()].last_end; };
-  if (next_ < faults_.size()) return without(simulation_.blueprint(), faults_[next_], ended(faults_[next_]));
-  std::shared_ptr<const Blueprint> blueprint = simulation_.shared_blueprint();
-  for (const FaultId fault : faults_) blueprint = without(*blueprint, fault, ended(fault));
-  return blueprint;
+  return without_all(simulation_, next_ < faults_.size() ? std::vector{faults_[next_]} : faults_);
 }
 
 void OtherRuns::take(const Simulation& other) {

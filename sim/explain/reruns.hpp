@@ -21,6 +21,11 @@ namespace netsplit {
 /// otherwise, and takes about two seconds.
 constexpr std::uint64_t kMostEventsAsked = 100'000'000, kMostEventsBesides = 2'000'000;
 
+/// The steps of the file that had an effect, in their order.
+std::vector<FaultId> faults_at_work(const Simulation& simulation);
+/// The blueprint of a finished run in which these steps have no effect.
+std::shared_ptr<const Blueprint> without_all(const Simulation& simulation, const std::vector<FaultId>& steps);
+
 /// Positions of the expectations that failed without a single event that decided it.
 std::vector<std::size_t> open_expectations(const Simulation& simulation, const Story& story);
 

@@ -190,7 +190,7 @@ void add_mark_findings(Explanation& answer, const MarkLine& line,
   answer.causes = without_repairs(std::move(causes), blueprint);
   names.reserve(answer.causes.size());
   for (const FaultId fault : answer.causes) names.push_back(removed_fault(fault, simulation));
-  if (!names.empty()) remarks.insert(remarks.begin(), cause_text(names, kNotMarked));
+  if (!names.empty()) remarks.insert(remarks.begin(), cause_text(names, say(kNotMarked)));
   for (UserText& remark : remarks)
     answer.lines.push_back({ExplanationLine::Kind::finding, std::move(remark)});
 }

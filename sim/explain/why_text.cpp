@@ -14,10 +14,9 @@ std::string why_text(const Simulation& simulation, const Story& story, std::size
                                 "no hay expectativa {0}; el escenario tiene {1}"};
   const std::size_t count = simulation.judge().is_finished() ? simulation.judge().judgements().size() : 0;
   if (number == 0 || number > count) throw BadInput("why", say(kNoExpectation, number, count));
-  Explanation whole =
+  const Explanation whole =
       describe_expectation(simulation, story, number - 1,
                            causes::analyse(simulation, story, number - 1, {.to_blame = to_blame}), answer);
-  add_details(whole, simulation, story);
   return to_text(whole, language, colour);
 }
 

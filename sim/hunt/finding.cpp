@@ -187,7 +187,7 @@ Finding make_finding(const Quarry& quarry, const Shrunk& found, const Registry& 
                      const RunLimits& limits) {
   const Trials trials(quarry.file, registry, limits);
   const Shrunk shrunk = with_verdict(found, trials);
-  Explainer first(trials.blueprint(shrunk.candidate), {.is_brief = true});
+  Explainer first(trials.blueprint(shrunk.candidate), {.is_brief = true, .finds_remedies = false});
   first.play();
   INVARIANT(is_broken(first.simulation()), "what a hunt has found does not break the expectation any more");
   Finding finding;
@@ -199,7 +199,7 @@ Finding make_finding(const Quarry& quarry, const Shrunk& found, const Registry& 
   INVARIANT(again, "what a hunt would write is no JSON");
   auto blueprint = blueprint_of(*again, quarry.file, registry, {}, limits, problems);
   INVARIANT(blueprint, problems.to_text(Language::english));
-  Explainer second(with_quoted_names(*blueprint), {.is_brief = true});
+  Explainer second(with_quoted_names(*blueprint), {.is_brief = true, .finds_remedies = false});
   second.play();
   INVARIANT(
       second.simulation().fingerprint() == first.simulation().fingerprint() && is_broken(second.simulation()),

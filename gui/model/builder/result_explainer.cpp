@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "gui/model/builder/repair.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
+#include "sim/explain/rerun_text.hpp"
 #include "sim/explain/short_answer.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
@@ -17,8 +17,6 @@ namespace {
 constexpr Text kAddedExpectation{
     "To explain this result, netsplit tested “{}”. That is not one of your expectations.",
     "Para explicar este resultado, netsplit comprobó «{}». No es una de sus expectativas."};
-constexpr Text kResultWithout{"Tested without {0}: {1}.", "Comprobado sin {0}: {1}."};
-constexpr Text kAlsoWithout{"{0} and without {1}", "{0} y sin {1}"};
 constexpr Text kResultWith{"{0}: {1}.", "{0}: {1}."};
 
 /// The expectations of the file were written for another run, so they do not count.
@@ -52,19 +50,6 @@ bool ResultExplainer::work(const GoOn& go_on) {
   return explainer_->work(index_, [&](const WorkProgress&) { return go_on(); });
 }
 
-UserText ResultExplainer::result_without(std::vector<FaultId> faults) const {
-  if (faults.empty()) faults = faults_of(*blueprint_);
-  Json other = tree_;
-  UserText names;
-  for (const FaultId fault : faults) {
-    rule_out_step(other, fault);
-    const UserText name = fault_in_sentence(fault, *blueprint_);
-    names = names.empty() ? name : say(kAlsoWithout, names, name);
-  }
-  const UserText result = faults.empty() ? UserText{} : plain_result(other, *blueprint_);
-  return result.empty() ? result : say(kResultWithout, names, result);
-}
-
 Explanation ResultExplainer::explain() {
   using Kind = ExplanationLine::Kind;
   Explanation answer = explainer_->explain(index_);
@@ -72,15 +57,18 @@ Explanation ResultExplainer::explain() {
   answer.subject = WhyChain{};
   auto& lines = answer.lines;
   lines.front().text = answer.what = result_.lead;
-  // The values and the findings before the steps are about the added expectation.
-  auto steps = std::ranges::find(lines, Kind::step, &ExplanationLine::kind);
-  if (steps != lines.end()) {
-    for (auto line = lines.begin() + 1; line != steps; ++line) line->is_minor = line->kind != Kind::finding;
-    if (!tested_ && !answer.reruns.empty()) tested_ = result_without(answer.causes);
-    if (tested_ && !tested_->empty()) lines.insert(steps, {Kind::text, *tested_});
+  // The values and the findings speak of the added expectation. It is shown unless the result replaces them.
+  const auto tested = std::ranges::find(lines, Kind::finding, &ExplanationLine::kind);
+  const bool is_replaced = tested != lines.end() && !answer.causes.empty() && !result_.cured.empty();
+  if (is_replaced) {
+    std::vector<UserText> names;
+    names.reserve(answer.causes.size());
+    for (const FaultId fault : answer.causes) names.push_back(fault_in_sentence(fault, *blueprint_));
+    tested->text = cause_text(names, result_.cured);
   }
-  lines.insert(lines.begin() + 1,
-               {.text = say(kAddedExpectation, result_.condition), .is_minor = !answer.steps.empty()});
+  const bool hides_it = is_replaced || (answer.progress && answer.reruns.empty());
+  for (ExplanationLine& line : lines) line.is_minor = line.is_minor || (hides_it && line.kind == Kind::detail);
+  lines.insert(lines.begin() + 1, {.text = say(kAddedExpectation, result_.condition), .is_minor = hides_it});
   if (const Remedy* const remedy = confirmed_remedy(answer))
     std::ranges::find(lines, true, &ExplanationLine::is_remedy)->text = result_with(*remedy);
   put_details_last(answer);

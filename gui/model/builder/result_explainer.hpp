@@ -3,7 +3,6 @@
 
 #include <map>
 #include <memory>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -27,15 +26,11 @@ class ResultExplainer {
   ExpectationIndex subject() const { return index_; }
 
  private:
-  UserText result_without(std::vector<FaultId> faults) const;
-
   RunResult result_;
   Json tree_;
   std::shared_ptr<const Blueprint> blueprint_;
   ExpectationIndex index_;
   std::unique_ptr<Explainer> explainer_;
-  /// The result without the causes, once they are known.
-  std::optional<UserText> tested_;
   /// The results of the remedies, by their settings. Each costs a run.
   std::map<std::vector<std::string>, UserText> with_settings_;
 };

@@ -23,7 +23,8 @@ WhySubject subject_in(const Json& question, const Lesson& lesson) {
 void write_answer_step(const AnswerStep& step, const Recording& recording, const Lesson& lesson,
                        PageJson& out) {
   const Reasons reasons(recording, step);
-  out.open('{').key("at").time(step.time).key("says").text(step_words(step, &lesson)).key("nodes").open('[');
+  out.open('{').key("at").time(step.time).key("says").text(step_words(step, &lesson));
+  out.key("highlighted").number(step.is_highlighted ? 1 : 0).key("nodes").open('[');
   for (std::uint32_t node = 0; node < recording.blueprint->scenario.node_count(); ++node)
     if (reasons.tells_of(NodeId{node})) out.number(node);
   out.close(']').key("ways").open('[');

@@ -285,14 +285,7 @@ Cause Walker::cause_of_decision(RowId id) {
   return cause;
 }
 
-Cause Walker::cause_of(const TimePart& part) {
-  Cause cause = cause_of(part.longest);
-  if (!cause.stages.empty() && cause.stages.front().role == Stage::Role::span) {
-    cause.stages.front().count = part.count;
-    cause.stages.front().total = part.time;
-  }
-  return cause;
-}
+Cause Walker::cause_of(const TimePart& part) { return cause_of(part.longest); }
 
 Cause Walker::cause_of(const Span& span) {
   const Descent descent(depth_);

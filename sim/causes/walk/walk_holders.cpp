@@ -137,16 +137,14 @@ std::optional<Stage> Walker::holders_of(const Span& wait) {
     ++held;
     const Span span = holder_span(holder, is_burst ? time + Duration{1} : time);
     votes[{place_of(span), at(span.row).fault}].push_back(
-        {.role = Stage::Role::holders, .span = span, .holder = holder});
+        {.role = Stage::Role::holders, .span = span});
   }
   if (2 * held < samples) return {};
   const std::vector<Stage>& most =
       std::max_element(votes.begin(), votes.end(), [](const auto& a, const auto& b) {
         return a.second.size() < b.second.size();
       })->second;
-  Stage stage = most[most.size() / 2];
-  stage.share = static_cast<double>(most.size()) / static_cast<double>(held);
-  return stage;
+  return most[most.size() / 2];
 }
 
 Cause Walker::follow_holders(const Span& wait) {

@@ -104,7 +104,7 @@ std::optional<Cause> Walker::cause_of_lack(RowId write, NodeId node, SimTime tim
               write,
               kNoFault,
               kNoRow,
-              {{Stage::Role::lacks, {.row = write, .from = time, .until = time}, 0, node}}};
+              {{Stage::Role::lacks, {.row = write, .from = time, .until = time}, node}}};
   Span span = carrier_of(write, node, time);
   // The only copy may have ended with its node.
   if (const RowId stop = stop_of(at(write).node, at(write).time + Duration{1}, time);

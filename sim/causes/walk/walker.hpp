@@ -46,24 +46,18 @@ struct TimePart {
   std::uint32_t count = 0;
 };
 
-/// A row that an explanation shows.
+/// A row on the way from an effect to its cause.
 struct Stage {
   enum class Role : std::uint8_t {
     event,
     span,     ///< the work stayed there
-    holders,  ///< the holders of the last resource spent `share` of their time there
+    holders,  ///< the holders of the last resource spent most of their time there
     backlog,  ///< the queue has lasted since span.from, when a fault acted
     lacks,    ///< `node` did not have this write at span.until
   };
   Role role = Role::event;
   Span span;
-  double share = 0;
   NodeId node = kNobody;
-  /// The take of the holder whose span it is.
-  RowId holder = kNoRow;
-  /// The spans of the path that are like this one, and their time together.
-  std::uint32_t count = 1;
-  Duration total{0};
 };
 
 struct Cause {

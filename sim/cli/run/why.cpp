@@ -1,6 +1,8 @@
 // netsplit why FILE WHAT: walks from an expectation or a mark back to what brought it about, or on from a
 // fault.
 
+#include <algorithm>
+
 #include "sim/cli/run/run_files.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/output_paths.hpp"
@@ -12,13 +14,22 @@
 namespace netsplit::cli {
 namespace {
 
-void hide_details(Explanation& explanation) {
+/// Replaces the minor lines by the ways to learn more.
+void hide_details(Explanation& explanation, const Terminal& terminal) {
   constexpr Text kSeeDetails{"--details lists all recorded events.",
                              "--details muestra todos los eventos registrados."};
-  if (std::erase_if(explanation.lines, [](const ExplanationLine& line) { return line.is_minor; }) != 0)
-    explanation.lines.push_back(
-        {.text = say(kSeeDetails),
-         .begins_paragraph = explanation.lines.back().kind == ExplanationLine::Kind::step});
+  constexpr Text kAskLine{"▸ marks a refusal, or a line on the recorded chain. Explain a line: {0} why … {1}.{2}",
+                          "▸ señala una negativa o una línea de la cadena registrada. Para explicar una línea: {0} why … {1}.{2}"};
+  const bool has_details =
+      std::erase_if(explanation.lines, [](const ExplanationLine& line) { return line.is_minor; }) != 0;
+  const auto* const index = std::get_if<ExpectationIndex>(&explanation.subject);
+  const auto& steps = explanation.steps;
+  const auto last = std::find_if(steps.rbegin(), steps.rend(), [](const auto& one) { return one.is_highlighted; });
+  const bool has_hint = index != nullptr && last != steps.rend();
+  if (has_hint)
+    explanation.lines.push_back({.text = say(kAskLine, terminal.program, index->value + 1, steps.rend() - last),
+                                 .begins_paragraph = true});
+  if (has_details) explanation.lines.push_back({.text = say(kSeeDetails), .begins_paragraph = !has_hint});
 }
 
 int why(const Arguments& arguments, const Terminal& terminal) {
@@ -33,13 +44,18 @@ int why(const Arguments& arguments, const Terminal& terminal) {
   int signal = run_to_end(explainer, terminal);
   if (signal != 0 && search.awaits_record()) return exit_code::interrupted(signal);
 
-  const WhySubject subject = search.result();
-  if (signal == 0)
-    signal = repeat_runs(terminal, [&](const KeepGoing& keep_going) { explainer.work(subject, keep_going); });
+  WhySubject subject = search.result();
+  const auto work = [&](const KeepGoing& keep_going) { explainer.work(subject, keep_going); };
+  if (signal == 0) signal = repeat_runs(terminal, work);
+  if (search.names_a_line()) {
+    if (signal != 0) return exit_code::interrupted(signal);
+    subject = search.line_of(explainer.explain(subject));
+    signal = repeat_runs(terminal, work);
+  }
   Explanation explanation = explainer.explain(subject);
   if (const auto diagram = arguments.value("--diagram"); diagram && signal == 0)
     write_diagram(*diagram, explainer, sequence::focus_of(explainer, explanation), terminal.language);
-  if (!is_json && !arguments.has("--details")) hide_details(explanation);
+  if (!is_json && !arguments.has("--details")) hide_details(explanation, terminal);
   if (is_json) print_bytes(to_json(explanation));
   else if (!takes_stdout(arguments))
     print(terminal, to_text(explanation, terminal.language, terminal.colour));
@@ -55,10 +71,10 @@ Command why_command() {
                    "Explica una expectativa, un evento o un fallo de una ejecución."};
   command.usage = "SCENARIO N|NAME [flags]";
   command.more = {
-      "N is the number of an expectation in the report. NAME is the name of a fault or an expectation, a line of the "
+      "N is the number of an expectation in the report, and N.4 is line 4 of its answer. NAME is the name of a fault or an expectation, a line of the "
       "report such as \"c suspects a\", a line of a trace between single quotes, a `subject` of the JSON report, or a mark: promote#2 is the second promotion. Use the same flags as with "
       "`run`, so that both have the same run.",
-      "N es el número de una expectativa en el informe. NAME es el nombre de un fallo o de una expectativa, una línea "
+      "N es el número de una expectativa en el informe, y N.4 es la línea 4 de su respuesta. NAME es el nombre de un fallo o de una expectativa, una línea "
       "del informe como \"c sospecha de a\", una línea de una traza entre comillas simples, un `subject` del informe JSON o una marca: promote#2 es la segunda promoción. Use las mismas opciones "
       "que con `run`, para que la ejecución sea la misma."};
   command.exit = {"0 explained, 2 wrong input, 4 protocol crashed",
@@ -69,8 +85,8 @@ Command why_command() {
   command.flags.push_back({"--details",
                            "",
                            "",
-                           {"also list the whole chain of events, smaller causes and further remedies",
-                            "muestra también toda la cadena de eventos, las causas menores y más remedios"}});
+                           {"also list the further lines, the whole chain of events and more remedies",
+                            "muestra también las demás líneas, toda la cadena de eventos y más remedios"}});
   command.flags.push_back(diagram_flag());
   command.examples = {
       {"why two-halves 5", {"the fifth expectation", "la quinta expectativa"}},

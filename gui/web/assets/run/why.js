@@ -14,7 +14,7 @@ import { lineAt, sentence, spoken } from "./story.js";
 import { showTab } from "./tabs.js";
 /** @typedef {import("./simulator.js").Both} Both */
 
-/** @typedef {{at: number, says: Both, nodes: number[], ways: number[][]}} AnswerStep */
+/** @typedef {{at: number, says: Both, highlighted?: number, nodes: number[], ways: number[][]}} AnswerStep */
 /** @typedef {{line?: number, expected?: number, result?: boolean}} Subject */
 
 export const why = {
@@ -50,10 +50,10 @@ function markStep() {
 
 /** @returns {HTMLElement} */
 function stepsBlock() {
-  const list = resultPart("ol", "", why.steps.map(({ at, says }, i) => {
+  const list = resultPart("ol", "", why.steps.map(({ at, says, highlighted }, i) => {
     const button = buttonFor("", "", () => goToStep(i));
     button.append(made("b", "numeral", String(i + 1)), resultPart("span", "", [made("small", "", shortTime(at)), sentence("says", pick(says))]));
-    return resultPart("li", "", [button]);
+    return resultPart("li", highlighted ? "highlighted" : "", [button]);
   }));
   const [back, on] = [-1, 1].map((by) => Object.assign(buttonFor("quiet icon-right" + (by < 0 ? " mirrored" : ""), "", () => step(by)), { title: text(by < 0 ? "before" : "next") }));
   return Object.assign(resultPart("div", "", [back, list, on]), { id: "why-steps" });

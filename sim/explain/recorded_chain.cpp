@@ -1,0 +1,152 @@
+#include "sim/explain/recorded_chain.hpp"
+
+#include <algorithm>
+#include <optional>
+
+#include "sim/causes/wanted_states.hpp"
+#include "sim/run/setup/field_text.hpp"
+#include "sim/story/cause_graph.hpp"
+#include "sim/words/fault_text.hpp"
+#include "sim/words/message_text.hpp"
+
+namespace netsplit {
+namespace {
+
+constexpr Text kLateMessage{"{0} receives {1} that {2} sent at {3}; {4} delayed it",
+                            "{0} recibe {1} que {2} envió a los {3}; {4} causó el retraso"};
+constexpr Text kHolderFromStart{"{0} has the role “{1}” from the start",
+                                "{0} tiene el papel «{1}» desde el principio"};
+
+bool is_delayed(const SentMessage& message) {
+  return message.fault != kNoFault && message.fate == SentMessage::Fate::delivered;
+}
+
+/// The event with which the node got the state that it has at that time. Nothing if it lacks the state.
+std::optional<Turn> beginning_of_state(NodeId node, const std::string& state, SimTime time, const Story& story,
+                                       const Blueprint& blueprint) {
+  const auto is_it = [&](FieldRef field) {
+    const ObservationInfo* const info = blueprint.expectations->vocabulary->observation(field);
+    return info != nullptr && info->name == state && info->type == ValueType::flag;
+  };
+  std::optional<Turn> turn;
+  const auto note = [&](bool has_it, SimTime at, EventId event) {
+    if (at <= time) turn = has_it ? std::optional(Turn{at, event, node}) : std::nullopt;
+  };
+  if (story.lanes().watches() && is_it(story.lanes().flag(blueprint.group_of[node.index()]).field)) {
+    for (const LaneLog::Change& change : story.lanes().changes(node))
+      note(change.to == LaneState::on, change.at, change.event);
+  } else if (story.graph() != nullptr) {
+    for (const causes::StateChange& change : story.graph()->changes)
+      if (change.node == node && is_it(change.field)) note(change.is_set, change.time, change.event);
+  }
+  return turn;
+}
+
+}  // namespace
+
+RecordedChain::RecordedChain(const Simulation& simulation, const Story& story)
+    : simulation_(simulation), blueprint_(simulation.blueprint()), story_(story) {}
+
+void RecordedChain::add_fault_at(FaultId fault, SimTime time) {
+  if (fault != kNoFault) faults_.emplace(fault, story_.span_of(fault, time).first);
+}
+
+void RecordedChain::add_event(AnswerStep event) {
+  const auto is_same = [&](const AnswerStep& known) {
+    return known.time == event.time && known.says.en == event.says.en;
+  };
+  if (std::ranges::any_of(events_, is_same)) return;
+  auto& own = std::get<WhyChain>(event.subject);
+  own.steps.insert(own.steps.begin(), {.sentence = event.says, .time = event.time, .event = event.says});
+  events_.push_back(std::move(event));
+}
+
+void RecordedChain::add_if_delayed(const SentMessage& message) {
+  if (!is_delayed(message)) return;
+  add_fault_at(message.fault, message.ended);
+  add_event({.time = message.ended,
+             .says = say(kLateMessage, name_in_sentence(message.to, blueprint_),
+                         one_message(message.port, message.index, blueprint_),
+                         name_in_sentence(message.from, blueprint_), time_text(message.sent, blueprint_),
+                         fault_in_sentence(message.fault, blueprint_)),
+             .nodes = {blueprint_.node_name(message.to), blueprint_.node_name(message.from)},
+             .messages = {message.id},
+             .event = message.id,
+             .node = message.to,
+             .subject = WhyChain{.steps = why_mark(simulation_, story_, message.sender_mark).steps}});
+}
+
+void RecordedChain::add_mark(std::uint32_t position, bool leads_to_result) {
+  if (position >= story_.marks().size()) return;
+  marks_[position] = marks_[position] || leads_to_result;
+  if (const auto& heard = story_.marks()[position].reason.message) add_if_delayed(*heard);
+}
+
+void RecordedChain::add(const WhyChain& chain) {
+  if (chain.is_only_meanwhile) return;
+  for (auto step = chain.steps.begin(); step != chain.steps.end(); ++step) {
+    add_mark(step->mark, true);
+    add_fault_at(step->fault, step->time);
+    if (step->is_own_event)
+      add_event(
+          {.time = step->time, .says = step->event, .subject = WhyChain{.steps = {step + 1, chain.steps.end()}}});
+  }
+  for (const WhyChain& other : chain.also) add(other);
+  for (const WhyChain& branch : chain.branches) add(branch);
+}
+
+void RecordedChain::add(const causes::DividedTime& time) {
+  for (const causes::DurationPart& part : time.parts) add_mark(part.mark, false);
+  for (const FaultId fault : time.faults) add_fault_at(fault, time.until);
+}
+
+void RecordedChain::add_largest_group(const causes::Analysis& analysis) {
+  if (analysis.reason.empty()) return;
+  const causes::Analysis::Group& group = analysis.groups.front();
+  for (const FaultId fault : group.faults) add_fault_at(fault, group.time);
+  for (const std::uint32_t mark : group.marks) add(why_mark(simulation_, story_, mark));
+  // The line of a fault says already that its node is down.
+  const bool is_only_down = group.end == "down" && !group.faults.empty();
+  if (!analysis.bottleneck && (!marks_.empty() || is_only_down)) return;
+  AnswerStep cause{.time = group.time, .says = group.says, .nodes = group.nodes, .event = group.event};
+  if (group.message != kNoEvent) cause.messages.push_back(group.message);
+  if (!group.faults.empty()) cause.subject = why_fault(simulation_, story_, group.faults.front());
+  add_event(std::move(cause));
+}
+
+/// A node may act on several messages, and its mark records only the last one.
+void RecordedChain::add_longest_delay(NodeId to, SimTime until) {
+  std::optional<SentMessage> longest;
+  for (PortId port{0}; port.index() < blueprint_.wiring->ports.size(); ++port.value)
+    for (NodeId from{0}; from.value < blueprint_.scenario.node_count(); ++from.value)
+      story_.messages().look_back(from, to, port, [&](const SentMessage& message) {
+        if (!is_delayed(message) || message.ended > until) return true;
+        if (!longest || message.ended - message.sent > longest->ended - longest->sent) longest = message;
+        return true;
+      });
+  if (longest) add_if_delayed(*longest);
+}
+
+void RecordedChain::add_holders(std::size_t expectation) {
+  constexpr std::size_t kMostHolders = 4;
+  const causes::WantedStates wanted = causes::wanted_states(simulation_, story_, expectation);
+  const SimTime time = wanted.is_broken ? wanted.until : wanted.from;
+  for (const causes::WantedState& state : wanted.all) {
+    if (state.change != causes::WantedState::Change::less) continue;
+    std::vector<Turn> turns;
+    for (const NodeId node : wanted.nodes_of_state(state.name))
+      if (const auto turn = beginning_of_state(node, state.name, time, story_, blueprint_))
+        turns.push_back(*turn);
+    if (turns.size() < 2 || turns.size() > kMostHolders) continue;
+    for (const Turn& turn : turns) {
+      add(why_turn(simulation_, story_, turn));
+      if (turn.time != kStart) add_longest_delay(turn.node, turn.time);
+      else
+        add_event({.says = say(kHolderFromStart, name_in_sentence(turn.node, blueprint_), state.name),
+                   .nodes = {blueprint_.node_name(turn.node)},
+                   .node = turn.node});
+    }
+  }
+}
+
+}  // namespace netsplit
