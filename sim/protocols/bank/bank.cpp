@@ -29,27 +29,31 @@ void Bank::Config::fields(Fields<Config>& f) {
           "como un solo cambio en un agregado con todas las cuentas"});
   f("accounts", &Config::accounts, {"accounts, numbered from 0", "cuentas, numeradas desde 0"})
       .at_least(2)
-      .at_most(10'000'000)
-      .given();
+      .at_most(10'000'000);
   f("opening", &Config::opening, {"opening balance of each account", "saldo inicial de cada cuenta"})
       .at_least(0)
       .at_most(kMostMoved.micro_usd);
   f.word("delivery", &Config::delivery, delivery_words,
          {"whether a transfer resends a message that an account has not answered",
-          "si una transferencia reenvía un mensaje al que una cuenta no ha respondido"});
+          "si una transferencia reenvía un mensaje al que una cuenta no ha respondido"})
+      .may_become("at-least-once");
   f("redeliver-interval", &Config::redeliver_interval,
     {"time after which an unanswered message is resent",
      "tiempo tras el que se reenvía un mensaje sin respuesta"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .tunable();
   f("idempotent", &Config::idempotent,
-    {"a duplicate transfer is applied only once", "una transferencia duplicada se aplica una sola vez"});
+    {"a duplicate transfer is applied only once", "una transferencia duplicada se aplica una sola vez"})
+      .may_become("true");
   f("persistent", &Config::persistent,
     {"entities store their events in the journal; otherwise they lose their state when they stop",
      "las entidades guardan sus eventos en el diario; si no, pierden su estado al detenerse"})
-      .unsafe("false");
+      .may_become("true");
   f("snapshot-every", &Config::snapshot_every,
     {"events between two snapshots of an entity; 0: no snapshots",
-     "eventos entre dos instantáneas de una entidad; 0: sin instantáneas"});
+     "eventos entre dos instantáneas de una entidad; 0: sin instantáneas"})
+      .may_lower()
+      .may_become("100");
 }
 
 std::vector<UserText> Bank::advise(const Config& config, const Surroundings&) {

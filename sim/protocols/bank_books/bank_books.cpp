@@ -27,7 +27,8 @@ void MoneyLost::fields(Fields<MoneyLost>& f) {
 void BankBooks::Config::fields(Fields<Config>& f) {
   f("refresh", &Config::refresh,
     {"time between two reads of the journal", "tiempo entre dos lecturas del diario"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .may_lower();
   f("event-time", &Config::event_time, {"time to process each event", "tiempo para procesar cada evento"});
   f.word(
       "replay-filter", &Config::replay_filter, journaling::kFilterModes,

@@ -45,11 +45,12 @@ void BankClient::Config::fields(Fields<Config>& f) {
       .at_least(1'000'000);
   f("patience", &Config::patience, {"how long it waits for an answer", "cuánto espera una respuesta"})
       .at_least(std::chrono::milliseconds{1})
-      .awaits_answer();
+      .awaits_answer()
+      .tunable();
   f("retries", &Config::retries,
     {"the client retries a transfer, with the same number, until it gets an answer",
      "el cliente reintenta una transferencia, con el mismo número, hasta obtener respuesta"})
-      .tunable();
+      .may_become("true");
 }
 
 void BankClient::on_start(Ctx& ctx) {

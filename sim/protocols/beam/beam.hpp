@@ -19,6 +19,7 @@ enum class AutoConnect : std::uint8_t { always, once, never };
 
 struct Beam : erlang_node::Service {
   static constexpr std::string_view name = "beam";
+  static constexpr std::string_view settings_file = "sys.config";
   static constexpr Appearance appearance{NodeRole::runtime};
   /// The runtime catches SIGTERM and calls init:stop(), so a hung one ends only with SIGKILL.
   static constexpr bool may_delay_exit = true;

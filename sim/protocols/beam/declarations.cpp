@@ -14,7 +14,9 @@ void Beam::Config::fields(Fields<Config>& f) {
     {"silence after which a connection is lost", "silencio tras el que se da por perdida una conexión"})
       .synonyms("tick-time")
       .at_least(std::chrono::milliseconds{1})
-      .compared("15s,30s,60s");
+      .compared("15s,30s,60s")
+      .tunable()
+      .reviewed();
   f("net-tickintensity", &Config::net_tickintensity,
     {"number of ticks per `net-ticktime`", "número de tics por cada `net-ticktime`"})
       .at_least(4)
@@ -22,10 +24,12 @@ void Beam::Config::fields(Fields<Config>& f) {
   f("net-setuptime", &Config::net_setuptime,
     {"time limit for each step of opening a connection",
      "plazo para cada paso de la apertura de una conexión"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .may_raise();
   f("prevent-overlapping-partitions", &Config::prevent_overlapping_partitions,
     {"disconnects from a node that another node has lost",
-     "se desconecta de un nodo que otro nodo ha perdido"});
+     "se desconecta de un nodo que otro nodo ha perdido"})
+      .may_become("true");
   f("connect-all", &Config::connect_all,
     {"connects to all nodes of a new neighbour, and shares global names",
      "se conecta con todos los nodos de un vecino nuevo y comparte los nombres globales"});
@@ -34,7 +38,9 @@ void Beam::Config::fields(Fields<Config>& f) {
      "no figura en `nodes` de los demás ni entra en ninguna malla, como un nodo C"});
   f.word("dist-auto-connect", &Config::dist_auto_connect, kAutoConnects,
          {"whether a signal opens a connection: always, only until the first loss, or never",
-          "si una señal abre una conexión: siempre, solo hasta la primera pérdida o nunca"});
+          "si una señal abre una conexión: siempre, solo hasta la primera pérdida o nunca"})
+      .may_become("always")
+      .reviewed();
   f("sync-nodes-optional", &Config::sync_nodes_optional,
     {"nodes to which it connects when it starts", "nodos con los que se conecta al arrancar"})
       .synonyms("peers, nodes, connect, connect-to")
@@ -48,10 +54,12 @@ void Beam::Config::fields(Fields<Config>& f) {
   f("zdbbl", &Config::zdbbl,
     {"size of a connection's queue at which senders are suspended; +zdbbl 1024 is \"1024KiB\"",
      "tamaño de la cola de una conexión con el que se suspende a los emisores; +zdbbl 1024 es \"1024KiB\""})
-      .at_least(1024);
+      .at_least(1024)
+      .may_raise();
   f("fragments", &Config::fragments,
     {"sends large messages in pieces of 64 KiB, as since OTP 22",
-     "envía los mensajes grandes en trozos de 64 KiB, como desde OTP 22"});
+     "envía los mensajes grandes en trozos de 64 KiB, como desde OTP 22"})
+      .may_become("true");
   static constexpr std::string_view kMethods[] = {"none", "epmd", "kubernetes", "kubernetes-pods", "dns"};
   f.word("discovery", &Config::discovery, kMethods,
          {"the strategy of libcluster that finds its peers",
@@ -60,7 +68,8 @@ void Beam::Config::fields(Fields<Config>& f) {
   f("polling-interval", &Config::polling_interval,
     {"time from the end of one poll of the discovery to the next",
      "tiempo desde que termina un sondeo del descubrimiento hasta el siguiente"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .may_lower();
 }
 
 void Beam::observe(Observed<Beam>& o) {

@@ -29,6 +29,7 @@ struct NodeUp {
 struct NodeDown {
   static constexpr std::string_view name = "nodedown";
   static constexpr std::string_view spanish = "nodedown";
+  static constexpr std::string_view settings = "net-ticktime";
   static constexpr Text says{"{node} loses the connection to {peer}", "{node} pierde la conexión con {peer}"};
   NodeId peer;
   DownReason reason = DownReason::none;
@@ -43,6 +44,7 @@ struct ConnectFails {
   static constexpr std::string_view name = "connect-fails";
   static constexpr std::string_view spanish = "no conecta";
   static constexpr std::string_view withholds = "node.nodes, node.connected, node.in-cluster";
+  static constexpr std::string_view settings = "dist-auto-connect, net-setuptime";
   static constexpr Text says{"{node} fails to connect to {peer}", "{node} no consigue conectarse con {peer}"};
   NodeId peer;
   static void fields(Fields<ConnectFails>& f) { f("peer", &ConnectFails::peer, kPeerHelp); }
@@ -77,6 +79,7 @@ struct Expels {
 struct BusyPort {
   static constexpr std::string_view name = "busy-dist-port";
   static constexpr std::string_view spanish = "puerto ocupado";
+  static constexpr std::string_view settings = "zdbbl";
   static constexpr Text says{"{node} suspends the processes that send to {peer}",
                              "{node} suspende los procesos que envían a {peer}"};
   static constexpr Text because{"the queue of their connection has reached zdbbl",
@@ -190,6 +193,7 @@ struct HiddenUp {
 struct HiddenDown {
   static constexpr std::string_view name = "hidden-down";
   static constexpr std::string_view spanish = "fin de la oculta";
+  static constexpr std::string_view settings = "net-ticktime";
   static constexpr Text says{"{node} loses the hidden connection to {peer}",
                              "{node} pierde la conexión oculta con {peer}"};
   NodeId peer;

@@ -33,7 +33,9 @@ std::uint32_t Known::wire_bytes() const {
 void EntityStore::Config::fields(Fields<Config>& f) {
   f("snapshot-every", &Config::snapshot_every,
     {"writes between two snapshots of an entity; 0: no snapshots",
-     "escrituras entre dos instantáneas de una entidad; 0: sin instantáneas"});
+     "escrituras entre dos instantáneas de una entidad; 0: sin instantáneas"})
+      .may_lower()
+      .may_become("100");
 }
 
 // At the node that the client asks.

@@ -31,6 +31,7 @@ struct HeartbeatPort {
 struct HeartbeatSuspect {
   static constexpr std::string_view name = "suspect";
   static constexpr std::string_view spanish = "sospecha";
+  static constexpr std::string_view settings = "timeout, interval";
   static constexpr Text says{"{node} suspects {peer}", "{node} sospecha de {peer}"};
   static constexpr bool names_missing_messages = true;
   static constexpr Text because{
@@ -97,11 +98,13 @@ struct Heartbeat : FailureDetector {
     static void fields(Fields<Config>& f) {
       f("interval", &Config::interval, {"time between two heartbeats", "tiempo entre dos latidos"})
           .synonyms("period, every")
-          .at_least(std::chrono::microseconds{1});
+          .at_least(std::chrono::microseconds{1})
+          .may_lower();
       f("timeout", &Config::timeout,
         {"silence after which a node is suspected, measured on the watcher's clock. On lossy links, avoid a multiple of interval: a beat then races the timeout",
          "silencio tras el que se sospecha de un nodo, medido con el reloj del nodo que vigila. Si hay pérdidas, evite un múltiplo de interval: un latido llegaría justo al vencer el plazo"})
-          .at_least(std::chrono::microseconds{1});
+          .at_least(std::chrono::microseconds{1})
+          .tunable();
       f("monitor", &Config::monitor, {"which nodes each node watches", "qué nodos vigila cada nodo"})
           .synonyms("targets, peers, watch");
       f("lane", &Config::lane,
@@ -111,14 +114,16 @@ struct Heartbeat : FailureDetector {
          "si ese carril es una conexión: la abren los dos extremos, y ambos reciben aviso cuando se cierra"});
       f.word("alive-on", &Config::alive_on, signs,
              {"what counts as a sign of life: heartbeats, or any packet from a peer",
-              "qué cuenta como señal de vida: los latidos, o cualquier paquete de un vecino"});
+              "qué cuenta como señal de vida: los latidos, o cualquier paquete de un vecino"})
+          .may_become("any-traffic");
       f.word("broken-lane", &Config::broken_lane, broken_lanes,
              {"when the lane to a peer breaks: waits for the timeout, or suspects the peer at once",
               "cuando se rompe el carril hacia un vecino: espera el plazo, o sospecha de él al instante"});
       f.word("phase", &Config::phase, kPeriodPhases, kPeriodPhaseHelp);
       f.word("clock", &Config::clock, clocks,
              {"the clock that measures the silence: monotonic (never jumps) or wall (time of day)",
-              "el reloj que mide el silencio: monotonic (nunca salta) o wall (la hora del día)"});
+              "el reloj que mide el silencio: monotonic (nunca salta) o wall (la hora del día)"})
+          .may_become("monotonic");
     }
   };
 

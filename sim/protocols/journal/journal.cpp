@@ -48,22 +48,26 @@ void Journal::Config::fields(Fields<Config>& f) {
     {"time after which an unconfirmed event counts as failed and its entity stops",
      "tiempo tras el que un evento sin confirmar se da por fallido y su entidad se detiene"})
       .at_least(milliseconds{1})
-      .awaits_answer();
+      .awaits_answer()
+      .may_raise();
   f("recovery-event-timeout", &Config::recovery_event_timeout,
     {"time without progress after which a replay counts as failed",
      "tiempo sin avances tras el que una relectura se da por fallida"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_raise();
   f("max-concurrent-recoveries", &Config::max_concurrent_recoveries,
     {"maximum number of entities that recover at once; the others wait",
      "máximo de entidades que se recuperan a la vez; las demás esperan"})
-      .at_least(1);
+      .at_least(1)
+      .tunable();
   f.word("replay-filter", &Config::replay_filter, kFilterModes,
          {"how to handle events that an old writer wrote while a newer one was active",
           "qué hacer con los eventos que escribió un escritor antiguo cuando ya había otro más nuevo"});
   f("retry", &Config::retry,
     {"time after which a request to the store is resent",
      "tiempo tras el que se reenvía una petición al almacén"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_lower();
 }
 
 std::vector<UserText> Journal::advise(const Config& config, const Surroundings& around) {

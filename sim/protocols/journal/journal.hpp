@@ -60,6 +60,7 @@ struct OldWriter {
 struct StoreSilent {
   static constexpr std::string_view name = "store-silent";
   static constexpr std::string_view spanish = "sin diario";
+  static constexpr std::string_view settings = "call-timeout, recovery-event-timeout";
   static constexpr Text says{"{node} cannot reach its journal: {entity} stops",
                              "{node} no alcanza su diario: {entity} se detiene"};
   Label entity;

@@ -27,9 +27,11 @@ void JournalStore::Config::fields(Fields<Config>& f) {
     {"event numbers are unique per entity, like a table's primary key; otherwise the store keeps both "
      "events with the same number",
      "los números de evento son únicos por entidad, como la clave primaria de una tabla; si no, el "
-     "almacén guarda los dos eventos con el mismo número"});
+     "almacén guarda los dos eventos con el mismo número"})
+      .may_become("true");
   f("sync", &Config::sync,
-    {"when writes are synced to the disk", "cuándo se sincronizan las escrituras con el disco"});
+    {"when writes are synced to the disk", "cuándo se sincronizan las escrituras con el disco"})
+      .may_become("each-write");
   f("write-time", &Config::write_time,
     {"time from the arrival of a write to its confirmation",
      "tiempo desde que llega una escritura hasta que se confirma"});
@@ -38,7 +40,8 @@ void JournalStore::Config::fields(Fields<Config>& f) {
      "tiempo que tarda una relectura en encontrar su primer evento"});
   f("read-time", &Config::read_time, {"time to read each event", "tiempo para leer cada evento"});
   f("page", &Config::page, {"maximum number of events per answer", "máximo de eventos por respuesta"})
-      .at_least(1);
+      .at_least(1)
+      .may_raise();
 }
 
 /// Finds all journals in the log again.

@@ -20,6 +20,7 @@ namespace netsplit::journaling {
 struct Unsynced {
   static constexpr std::string_view name = "forgets";
   static constexpr std::string_view spanish = "olvida";
+  static constexpr std::string_view settings = "sync";
   static constexpr Text says{"{node} has lost {count} confirmed {count:event|events}",
                              "{node} ha perdido {count} {count:evento confirmado|eventos confirmados}"};
   static constexpr Text because{"they had not been synced to the disk when it crashed",

@@ -17,7 +17,8 @@ void Lease::Config::fields(Fields<Config>& f) {
   f("heartbeat-timeout", &Config::heartbeat_timeout,
     {"the holder loses the lease if it does not renew it within this time",
      "el titular pierde la concesión si no la renueva en este tiempo"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .may_raise();
   f("work", &Config::work, {"time that an answer takes", "tiempo que tarda una respuesta"});
 }
 

@@ -16,6 +16,7 @@ namespace netsplit {
 struct LeaseGranted {
   static constexpr std::string_view name = "granted";
   static constexpr std::string_view spanish = "concede";
+  static constexpr std::string_view settings = "heartbeat-timeout";
   static constexpr Text says{"{node} gives the lease to {owner}", "{node} da la concesión a {owner}"};
   NodeId owner = kNobody;
   static void fields(Fields<LeaseGranted>& f) {

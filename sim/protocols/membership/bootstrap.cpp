@@ -68,12 +68,17 @@ void BootstrapSettings::fields(Fields<BootstrapSettings>& f) {
   f("required-contact-point-nr", &BootstrapSettings::required_contact_point_nr,
     {"contact points that must answer before a node founds a cluster, itself included",
      "puntos de contacto que deben responder para que un nodo funde un clúster, él incluido"})
-      .at_least(1);
+      .at_least(1)
+      .may_raise()
+      .reviewed();
   f("stable-margin", &BootstrapSettings::stable_margin,
     {"time for which the list of contact points must not have changed",
-     "tiempo que debe llevar sin cambios la lista de puntos de contacto"});
+     "tiempo que debe llevar sin cambios la lista de puntos de contacto"})
+      .may_raise();
   f("contact-with-all-contact-points", &BootstrapSettings::contact_with_all_contact_points,
-    {"every listed contact point must answer", "deben responder todos los puntos de contacto de la lista"});
+    {"every listed contact point must answer", "deben responder todos los puntos de contacto de la lista"})
+      .may_become("true")
+      .reviewed();
   f("new-cluster-enabled", &BootstrapSettings::new_cluster_enabled,
     {"a node may found a cluster", "un nodo puede fundar un clúster"});
   f("ready-only", &BootstrapSettings::ready_only,

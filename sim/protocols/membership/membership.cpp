@@ -66,17 +66,20 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
   f("seed-node-timeout", &Config::seed_node_timeout,
     {"time without an answer from any seed node before a node retries or founds a cluster",
      "tiempo sin respuesta de ningún nodo semilla tras el que un nodo reintenta o funda un clúster"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_raise();
   f("retry-unsuccessful-join-after", &Config::retry_unsuccessful_join_after,
     {"time after which a node that was not admitted tries to join again",
      "tiempo tras el que un nodo no admitido vuelve a intentar entrar"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_lower();
   f("periodic-tasks-initial-delay", &Config::periodic_tasks_initial_delay,
     {"delay before the first gossip and the first leader actions",
      "espera antes del primer rumor y de las primeras acciones del líder"});
   f("gossip-interval", &Config::gossip_interval,
     {"time between two rounds of gossip", "tiempo entre dos rondas de rumores"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_lower();
   f("leader-actions-interval", &Config::leader_actions_interval,
     {"time between two rounds of leader actions", "tiempo entre dos rondas de acciones del líder"})
       .at_least(milliseconds{1});
@@ -84,11 +87,14 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
     {"time without convergence after which the leader marks joining nodes as WeaklyUp; 0: never",
      "tiempo sin convergencia tras el que el líder da un alta provisional a los nodos que entran; 0: nunca"})
       .on_means(std::chrono::seconds{7})
-      .off_means(Duration{0});
+      .off_means(Duration{0})
+      .may_lower()
+      .may_become("7s");
   f("min-nr-of-members", &Config::min_nr_of_members,
     {"minimum cluster size before any member is marked as Up",
      "tamaño mínimo del clúster para dar de alta a algún miembro"})
-      .at_least(1);
+      .at_least(1)
+      .may_raise();
   f("quarantine-removed-node-after", &Config::quarantine_removed_node_after,
     {"time after its removal until a member that left gracefully is quarantined (ignored)",
      "tiempo desde que se elimina a un miembro que salió ordenadamente hasta que se le pone en "
@@ -104,22 +110,28 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
      "cuánto tiempo se recuerda que un miembro fue eliminado"});
   f("cluster-exiting-timeout", &Config::cluster_exiting_timeout,
     {"how long a leaving node waits for the layers above to hand over their work",
-     "cuánto espera un nodo que sale a que las capas superiores traspasen su trabajo"});
+     "cuánto espera un nodo que sale a que las capas superiores traspasen su trabajo"})
+      .may_raise();
   f("lane", &Config::lane,
     {"a lane for all membership messages; it turns the TCP transport off",
      "un carril para todos los mensajes de pertenencia; desactiva el transporte TCP"});
   f("discovery", &Config::discovery,
-    {"how a starting node finds its cluster", "cómo encuentra su clúster un nodo que arranca"});
+    {"how a starting node finds its cluster", "cómo encuentra su clúster un nodo que arranca"})
+      .may_become("bootstrap")
+      .reviewed();
   f("shutdown-after-unsuccessful-join-seed-nodes", &Config::shutdown_after_unsuccessful_join_seed_nodes,
     {"time after which a node that no seed node has admitted exits; 0s: never",
      "tiempo tras el que termina un nodo al que ningún nodo semilla ha admitido; 0s: nunca"})
-      .off_means(Duration{0});
+      .off_means(Duration{0})
+      .may_raise();
   f("app-version", &Config::app_version,
     {"announces the version of its pod, so that shards go to new pods",
-     "anuncia la versión de su pod, para que los fragmentos vayan a los pods nuevos"});
+     "anuncia la versión de su pod, para que los fragmentos vayan a los pods nuevos"})
+      .may_become("true");
   f("pod-deletion-cost", &Config::pod_deletion_cost,
     {"makes a rollout delete the pods of the oldest members last",
-     "hace que un despliegue elimine al final los pods de los miembros más antiguos"});
+     "hace que un despliegue elimine al final los pods de los miembros más antiguos"})
+      .may_become("true");
   add_transport_fields(f);
   f("stops-layers-first", &Config::stops_layers_first,
     {"whether a member that hears of its downing lets the layers above stop before it exits, as in Pekko",

@@ -106,6 +106,7 @@ struct Port {
 struct Joined {
   static constexpr std::string_view name = "joined";
   static constexpr std::string_view spanish = "entra";
+  static constexpr std::string_view settings = "seed-node-timeout";
   static constexpr Text says{
       "{node} {by=node:{nodes:founds|each found} a cluster|{nodes:joins|join} the cluster}",
       "{node} {by=node:{nodes:funda|fundan} un clúster|{nodes:entra|entran} en el clúster}"};
@@ -138,6 +139,7 @@ struct WeaklyPromoted {
   static constexpr std::string_view name = "weakly-up";
   static constexpr std::string_view spanish = "alta provisional";
   static constexpr std::string_view comes_of = "joined";
+  static constexpr std::string_view settings = "allow-weakly-up-members";
   static constexpr Text says{"{node} marks {member} as WeaklyUp", "{node} da un alta provisional a {member}"};
   static constexpr Text because{
       "{nodes:it is the leader|they are leaders} and not all members agree yet",
@@ -202,6 +204,7 @@ struct JoinFailed {
   static constexpr std::string_view name = "join-failed";
   static constexpr std::string_view spanish = "no logra entrar";
   static constexpr std::string_view withholds = "peers.members, peers.up-members";
+  static constexpr std::string_view settings = "shutdown-after-unsuccessful-join-seed-nodes";
   static constexpr Text says{"{node} exits without joining", "{node} termina sin haber entrado"};
   static constexpr Text because{
       "no seed node admitted {nodes:it|them} within shutdown-after-unsuccessful-join-seed-nodes",
@@ -216,6 +219,7 @@ struct SeedsSilent {
       "node.status, node.serves, node.instance, node.coordinates, peers.members, peers.up-members, node.pod, "
       "updated-replicas, rolled-out";
   static constexpr bool in_fingerprint = false;
+  static constexpr std::string_view settings = "discovery";
   static constexpr Text says{"{node} cannot join a cluster",
                              "{node} no {nodes:puede|pueden} entrar en un clúster"};
   static constexpr Text because{
@@ -265,6 +269,7 @@ struct Stuck {
       "peers.status, peers.up-members, not peers.members, not peers.unreachable, peers.converged, "
       "peers.oldest, peers.instance, peers.coordinates, peers.primary";
   static constexpr bool in_fingerprint = false;
+  static constexpr std::string_view settings = "allow-weakly-up-members";
   static constexpr Text says{
       "{node} cannot add or remove members, and {nodes:waits|wait} for {former:the previous instance of |}{member}",
       "{node} no puede admitir ni eliminar miembros, y {nodes:espera|esperan} a {former:la instancia anterior "

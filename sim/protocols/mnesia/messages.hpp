@@ -92,6 +92,7 @@ struct ForceLoad {
 struct PeerDown {
   static constexpr std::string_view name = "mnesia-down";
   static constexpr std::string_view spanish = "da de baja";
+  static constexpr std::string_view settings = "majority";
   static constexpr Text says{"{node} continues without {peer}", "{node} sigue sin {peer}"};
   NodeId peer;
   static void fields(Fields<PeerDown>& f) { f("peer", &PeerDown::peer, {"the other node", "el otro nodo"}); }
@@ -101,6 +102,7 @@ struct Inconsistent {
   static constexpr std::string_view name = "inconsistent-database";
   static constexpr std::string_view spanish = "incoherente";
   static constexpr std::string_view withholds = "node.running-db-nodes";
+  static constexpr std::string_view settings = "majority";
   static constexpr Text says{"{node} reports an inconsistent database with {peer}",
                              "{node} avisa de que la base de datos es incoherente con {peer}"};
   NodeId peer;
@@ -133,6 +135,7 @@ struct Copies {
 struct Drops {
   static constexpr std::string_view name = "writes-dropped";
   static constexpr std::string_view spanish = "descarta";
+  static constexpr std::string_view settings = "majority";
   static constexpr Text says{
       "{node} copies the table of {peer}, and drops {count} {count:write|writes}",
       "{node} copia la tabla de {peer} y descarta {count} {count:escritura|escrituras}"};

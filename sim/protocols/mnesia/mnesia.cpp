@@ -44,10 +44,12 @@ void Mnesia::Config::fields(Fields<Config>& f) {
   f("majority", &Config::majority,
     {"a transaction that writes needs more than half of the replicas",
      "una transacción que escribe necesita más de la mitad de las réplicas"})
-      .compared();
+      .compared()
+      .may_become("true");
   f.word("access", &Config::access, kAccesses,
          {"a dirty write takes no lock, and needs no majority",
-          "una escritura sucia (dirty) no toma cerrojos ni necesita mayoría"});
+          "una escritura sucia (dirty) no toma cerrojos ni necesita mayoría"})
+      .may_become("transaction");
   f("master-nodes", &Config::master_nodes,
     {"at its next start, it takes the table only from these nodes",
      "en su próximo arranque solo toma la tabla de estos nodos"})

@@ -30,6 +30,7 @@ struct NetTicksPort {
 struct NetTicksSuspect {
   static constexpr std::string_view name = "suspect";
   static constexpr std::string_view spanish = "sospecha";
+  static constexpr std::string_view settings = "tick-time";
   static constexpr Text says{"{node} suspects {peer}", "{node} sospecha de {peer}"};
   NodeId peer;
   static void fields(Fields<NetTicksSuspect>& f) {
@@ -81,7 +82,8 @@ struct NetTicks : FailureDetector {
       f("tick-time", &Config::tick_time,
         {"silence on a connection after which the other end is considered lost",
          "silencio en una conexión tras el que se da por perdido el otro extremo"})
-          .at_least(std::chrono::microseconds{1000});
+          .at_least(std::chrono::microseconds{1000})
+          .tunable();
       f("intensity", &Config::intensity,
         {"number of ticks per `tick-time`", "número de tics por cada `tick-time`"})
           .at_least(4)
@@ -89,11 +91,13 @@ struct NetTicks : FailureDetector {
       f("set-up", &Config::set_up,
         {"how long the other end has to accept a connection",
          "cuánto tiene el otro extremo para aceptar una conexión"})
-          .at_least(std::chrono::microseconds{1});
+          .at_least(std::chrono::microseconds{1})
+          .may_raise();
       f("retry", &Config::retry,
         {"delay before reconnecting after a connection is lost",
          "espera antes de reconectar tras perder una conexión"})
-          .at_least(std::chrono::microseconds{1});
+          .at_least(std::chrono::microseconds{1})
+          .may_lower();
       f("monitor", &Config::monitor, {"which nodes each node watches", "qué nodos vigila cada nodo"});
       f("lane", &Config::lane,
         {"the name of the connection; any other traffic on it counts as a sign of life",

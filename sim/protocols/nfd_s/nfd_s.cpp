@@ -31,11 +31,13 @@ void NfdS::Config::fields(Fields<Config>& f) {
   f("interval", &Config::interval,
     {"eta: time between two heartbeats; heartbeat i leaves at i * interval",
      "eta: tiempo entre dos latidos; el latido i sale en i * interval"})
-      .at_least(microseconds{1});
+      .at_least(microseconds{1})
+      .may_lower();
   f("shift", &Config::shift,
     {"delta: from the sending time of a heartbeat to its freshness point; may exceed the interval",
      "delta: del envío de un latido a su punto de frescura; puede superar el intervalo"})
-      .at_least(microseconds{1});
+      .at_least(microseconds{1})
+      .tunable();
   f("monitor", &Config::monitor, {"which nodes each node watches", "qué nodos vigila cada nodo"});
   f.word("phase", &Config::phase, kPeriodPhases, kPeriodPhaseHelp);
 }

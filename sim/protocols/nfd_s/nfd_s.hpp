@@ -36,6 +36,7 @@ struct NfdSPort {
 struct NfdSuspect {
   static constexpr std::string_view name = "suspect";
   static constexpr std::string_view spanish = "sospecha";
+  static constexpr std::string_view settings = "shift, interval";
   static constexpr Text says{"{node} suspects {peer}", "{node} sospecha de {peer}"};
   static constexpr bool names_missing_messages = true;
   static constexpr Text because{"heartbeat {number} had not arrived by its deadline, the freshness point",

@@ -37,23 +37,28 @@ auto how_far(const failover::Status& status) {
 void Orchestrator::Config::fields(Fields<Config>& f) {
   f("ask-every", &Config::ask_every,
     {"time between two polls of all servers", "tiempo entre dos sondeos de todos los servidores"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .may_lower();
   f("patience", &Config::patience,
     {"time without an answer after which a primary is replaced",
      "tiempo sin respuesta tras el que se reemplaza a un primario"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .tunable();
   f("fences", &Config::fences,
     {"whether a primary stops accepting writes after that time without contact with the orchestrator; "
      "otherwise it is replaced only when the replicas also lose contact with it",
      "si un primario deja de aceptar escrituras tras ese tiempo sin contacto con el orquestador; si "
-     "no, solo se le reemplaza cuando las réplicas también pierden el contacto con él"});
+     "no, solo se le reemplaza cuando las réplicas también pierden el contacto con él"})
+      .may_become("true");
   f("most-behind", &Config::most_behind,
     {"maximum number of writes that a promoted replica may lack, compared with the primary's last "
      "report; 0: no limit",
      "máximo de escrituras que le pueden faltar a la réplica promovida, respecto al último informe "
-     "del primario; 0: sin límite"});
+     "del primario; 0: sin límite"})
+      .may_raise();
   f("recovery-period-block", &Config::recovery_period_block,
-    {"minimum time between two failovers", "tiempo mínimo entre dos relevos"});
+    {"minimum time between two failovers", "tiempo mínimo entre dos relevos"})
+      .may_raise();
 }
 
 std::vector<Mismatch> Orchestrator::mismatches(const Config&, const Surroundings& around) {

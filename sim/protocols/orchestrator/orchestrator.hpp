@@ -18,6 +18,7 @@ namespace netsplit {
 struct FailsOver {
   static constexpr std::string_view name = "fail-over";
   static constexpr std::string_view spanish = "relevo";
+  static constexpr std::string_view settings = "patience";
   static constexpr Text says{"{node} promotes {to} to replace {from}",
                              "{node} promueve a {to} en lugar de {from}"};
   static constexpr Text because{
@@ -40,6 +41,7 @@ struct HoldsBack {
   static constexpr std::string_view spanish = "no releva";
   static constexpr std::string_view withholds = "primary, node.leader";
   static constexpr bool in_fingerprint = false;
+  static constexpr std::string_view settings = "most-behind";
   static constexpr Text says{"{node} does not replace {from}", "{node} no reemplaza a {from}"};
   NodeId from = kNobody;
   static void fields(Fields<HoldsBack>& f) {

@@ -15,7 +15,8 @@ void HashRing::fields(Fields<HashRing>& f) {
     {"points per node on the ring; more points spread the keys more evenly",
      "puntos por nodo en el anillo; con más puntos, el reparto de claves es más uniforme"})
       .at_least(1)
-      .at_most(100'000);
+      .at_most(100'000)
+      .may_raise();
   f("draw", &HashRing::draw,
     {"selects the positions of the points; the same number always gives the same ring, whatever the seed",
      "elige las posiciones de los puntos; el mismo número da siempre el mismo anillo, sea cual sea la semilla"});

@@ -158,7 +158,7 @@ void Patroni::abstain(Ctx& ctx, const UserText& why, NodeId rival) {
     Because because{.says = why, .marks = {race_}};
     if (contains(set_union(strangers_to(kSync), strangers_to(kFailsafe)), ctx.self()))
       because.marks.insert(because.marks.begin(), new_name_);
-    ctx.mark(admin::Abstains{server_, admin::server_of(ctx, rival)}, because);
+    ctx.mark(Abstains{server_, admin::server_of(ctx, rival)}, because);
   }
   follow(ctx, kNobody);
 }

@@ -17,56 +17,80 @@ void Patroni::Config::fields(Fields<Config>& f) {
   f("ttl", &Config::ttl,
     {"time after the last renewal at which the leader key expires",
      "tiempo desde la última renovación hasta que caduca la clave de líder"})
-      .at_least(std::chrono::seconds{1});
+      .at_least(std::chrono::seconds{1})
+      .may_become("30s")
+      .reviewed();
   f("loop-wait", &Config::loop_wait,
     {"time between two loops of the agent", "tiempo entre dos ciclos del agente"})
-      .at_least(std::chrono::seconds{1});
+      .at_least(std::chrono::seconds{1})
+      .may_lower()
+      .may_become("10s")
+      .reviewed();
   f("retry-timeout", &Config::retry_timeout,
     {"time without an answer from the store after which the agent stops its primary",
      "tiempo sin respuesta del almacén tras el que el agente para su primario"})
-      .at_least(std::chrono::seconds{1});
+      .at_least(std::chrono::seconds{1})
+      .may_raise()
+      .may_become("10s")
+      .reviewed();
   f("primary-start-timeout", &Config::primary_start_timeout,
     {"how long the leader keeps its key while its server does not run",
      "cuánto conserva el líder su clave mientras su servidor no funciona"})
-      .synonyms("master-start-timeout");
+      .synonyms("master-start-timeout")
+      .may_lower()
+      .may_become("0s");
   f("maximum-lag-on-failover", &Config::maximum_lag_on_failover,
     {"a replica that lacks more log than this is not promoted",
-     "no se promueve una réplica a la que le falte más registro que esto"});
+     "no se promueve una réplica a la que le falte más registro que esto"})
+      .may_raise();
   f("wal-per-write", &Config::wal_per_write,
     {"the log that one write of a client stands for", "el registro que ocupa una escritura de un cliente"})
-      .at_least(1)
-      .given();
+      .at_least(1);
   f("synchronous-mode", &Config::synchronous_mode,
     {"writes wait for a named replica, and only that replica may be promoted",
      "las escrituras esperan a una réplica designada, y solo esa puede promoverse"})
-      .compared();
+      .compared()
+      .may_become("true")
+      .reviewed();
   f("synchronous-mode-strict", &Config::synchronous_mode_strict,
     {"writes also wait while no replica is left",
-     "las escrituras también esperan mientras no quede ninguna réplica"});
+     "las escrituras también esperan mientras no quede ninguna réplica"})
+      .may_become("true")
+      .reviewed();
   f("synchronous-node-count", &Config::synchronous_node_count,
     {"the number of synchronous replicas", "el número de réplicas síncronas"})
-      .at_least(1);
+      .at_least(1)
+      .may_raise()
+      .reviewed();
   f("failsafe-mode", &Config::failsafe_mode,
     {"a primary continues without the store while all other agents answer",
-     "un primario sigue sin el almacén mientras respondan todos los demás agentes"});
+     "un primario sigue sin el almacén mientras respondan todos los demás agentes"})
+      .may_become("true")
+      .reviewed();
   f("use-pg-rewind", &Config::use_pg_rewind,
     {"a former primary drops its own writes, and follows the new one",
-     "un antiguo primario descarta sus propias escrituras y sigue al nuevo"});
+     "un antiguo primario descarta sus propias escrituras y sigue al nuevo"})
+      .may_become("true");
   f("watchdog", &Config::watchdog,
     {"a watchdog stops the primary 5 s before the leader key can expire",
-     "un watchdog para el primario 5 s antes de que pueda caducar la clave de líder"});
+     "un watchdog para el primario 5 s antes de que pueda caducar la clave de líder"})
+      .may_become("true")
+      .reviewed();
   f("nofailover", &Config::nofailover,
     {"the server of this agent is never promoted", "el servidor de este agente nunca se promueve"});
   f("quorum-commit", &Config::quorum_commit,
     {"with synchronous-mode, any replicas can confirm a write, as with synchronous_mode: quorum",
-     "con synchronous-mode, cualquier réplica puede confirmar una escritura, como con synchronous_mode: quorum"});
+     "con synchronous-mode, cualquier réplica puede confirmar una escritura, como con synchronous_mode: quorum"})
+      .may_become("true,false")
+      .reviewed();
   f("synchronous-commit", &Config::synchronous_commit,
     {"false: writes wait for no replica, as with synchronous_commit local or off",
-     "false: las escrituras no esperan a ninguna réplica, como con synchronous_commit en local u off"});
+     "false: las escrituras no esperan a ninguna réplica, como con synchronous_commit en local u off"})
+      .may_become("true")
+      .reviewed();
   f("adjusts-timers", &Config::adjusts_timers,
     {"the agent corrects timers that break Patroni's rule, as since version 3.2",
-     "el agente corrige los plazos que incumplen la regla de Patroni, como desde la versión 3.2"})
-      .given();
+     "el agente corrige los plazos que incumplen la regla de Patroni, como desde la versión 3.2"});
 }
 
 /// Source: config.py, _validate_and_adjust_timeouts.

@@ -2,6 +2,7 @@
 // The calls between Patroni's agents, and their marks.
 
 #include "sim/node/protocol.hpp"
+#include "sim/protocols/services/server_admin.hpp"
 
 namespace netsplit::patroni {
 
@@ -47,6 +48,20 @@ struct Races {
   static constexpr Text says{"{node} finds the leader key free", "{node} encuentra libre la clave de líder"};
 };
 
+/// admin::Abstains, with this manager's settings.
+struct Abstains {
+  static constexpr std::string_view name = admin::Abstains::name, spanish = admin::Abstains::spanish;
+  static constexpr std::string_view withholds = admin::Abstains::withholds;
+  static constexpr std::string_view settings = "maximum-lag-on-failover";
+  static constexpr Text says = admin::Abstains::says;
+  NodeId server = kNobody, rival = kNobody;
+  static void fields(Fields<Abstains>& f) {
+    f("server", &Abstains::server, {"the manager's own server", "el servidor del propio gestor"});
+    f("rival", &Abstains::rival,
+      {"the better candidate, if that is the reason", "el candidato mejor, si ese es el motivo"});
+  }
+};
+
 struct Acquires {
   static constexpr std::string_view name = "takes-key";
   static constexpr std::string_view spanish = "toma la clave";
@@ -64,6 +79,7 @@ struct LosesStore {
   static constexpr std::string_view name = "store-lost";
   static constexpr std::string_view spanish = "sin almacén";
   static constexpr std::string_view withholds = "server.primary, node.has-key";
+  static constexpr std::string_view settings = "failsafe-mode, retry-timeout";
   static constexpr Text says{"{node} cannot renew the lease", "{node} no puede renovar su concesión"};
   static constexpr Text because{"the store has not answered within retry-timeout",
                                 "el almacén no ha respondido dentro de retry-timeout"};
@@ -86,6 +102,7 @@ struct KeepsKey {
   static constexpr std::string_view spanish = "conserva la clave";
   static constexpr std::string_view withholds = "primary, peers.has-key";
   static constexpr bool in_fingerprint = false;
+  static constexpr std::string_view settings = "primary-start-timeout";
   static constexpr Text says{"{node} keeps the leader key while {server} starts",
                              "{node} conserva la clave de líder mientras arranca {server}"};
   static constexpr Text because{"primary-start-timeout has not passed",
@@ -97,6 +114,7 @@ struct KeepsKey {
 struct Demotes {
   static constexpr std::string_view name = "stops-primary";
   static constexpr std::string_view spanish = "para al primario";
+  static constexpr std::string_view settings = "failsafe-mode";
   static constexpr Text says{"{node} stops its primary {server}", "{node} para su primario {server}"};
   NodeId server;
   static void fields(Fields<Demotes>& f) { f("server", &Demotes::server, {"its server", "su servidor"}); }

@@ -14,6 +14,7 @@ namespace netsplit::patroni {
 
 struct Patroni {
   static constexpr std::string_view name = "patroni";
+  static constexpr std::string_view settings_file = "patroni.yml";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms = "PostgreSQL, Postgres, Spilo";
   static constexpr Text about{
@@ -54,7 +55,7 @@ struct Patroni {
   using Serves = List<Port, leased_keys::Replies, admin::Reports>;
   using Calls = List<leased_keys::Port, admin::Port>;
   using Marks = List<Races, Acquires, Releases, LosesStore, FindsStore, Demotes, StaysInFailsafe,
-                     NamesReplicas, LosesReplica, admin::Abstains, HasNewName, KeepsKey>;
+                     NamesReplicas, LosesReplica, Abstains, HasNewName, KeepsKey>;
   enum class Timer : std::uint8_t { loop, store, server, agents, replica, exit };
   static constexpr std::string_view timer_names[] = {"loop", "store", "server", "agents", "replica", "exit"};
 

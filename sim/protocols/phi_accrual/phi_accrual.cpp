@@ -40,17 +40,20 @@ void PhiAccrual::Config::fields(Fields<Config>& f) {
   f("threshold", &Config::threshold,
     {"value of phi at or above which a node counts as unreachable",
      "valor de phi a partir del cual un nodo se considera inalcanzable"})
-      .between(1, 300);
+      .between(1, 300)
+      .may_raise();
   f("max-sample-size", &Config::max_sample_size,
     {"number of stored intervals between replies", "número de intervalos entre respuestas que se guardan"})
       .at_least(2)
       .at_most(1'000'000);
   f("min-std-deviation", &Config::min_std_deviation,
     {"lower limit for the standard deviation", "valor mínimo de la desviación típica"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_raise();
   f("acceptable-heartbeat-pause", &Config::acceptable_heartbeat_pause,
     {"tolerated silence, added to the mean interval before suspicion grows",
-     "silencio tolerado, que se suma al intervalo medio antes de que crezca la sospecha"});
+     "silencio tolerado, que se suma al intervalo medio antes de que crezca la sospecha"})
+      .tunable();
   f("expected-response-after", &Config::expected_response_after,
     {"if a node has never replied, the detector assumes one reply this long after the first heartbeat",
      "si un nodo nunca ha respondido, el detector supone una respuesta pasado este tiempo desde el "

@@ -42,6 +42,7 @@ struct PhiAccrualPort {
 struct PhiSuspect {
   static constexpr std::string_view name = "suspect";
   static constexpr std::string_view spanish = "sospecha";
+  static constexpr std::string_view settings = "acceptable-heartbeat-pause, threshold";
   static constexpr Text says{"{node} suspects {former:the previous instance of |}{peer}",
                              "{node} sospecha de {former:la instancia anterior de |}{peer}"};
   static constexpr bool names_missing_messages = true;

@@ -141,6 +141,7 @@ struct Discard {
   static constexpr std::string_view name = "discard";
   static constexpr std::string_view spanish = "descarta";
   static constexpr std::string_view comes_of = "promote";
+  static constexpr std::string_view settings = "replication";
   static constexpr Text says{
       "{node} drops {nodes:|their copies of }{count} {count:write|writes} of epoch {epoch}",
       "{node} descarta {nodes:|sus copias de }{count} {count:escritura|escrituras} de la "

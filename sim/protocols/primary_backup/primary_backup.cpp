@@ -18,14 +18,15 @@ void PrimaryBackup::Config::fields(Fields<Config>& f) {
        "replication", &Config::replication, kReplications,
        {"when a write is acknowledged: once every unsuspected backup has it, or immediately",
         "cuándo se confirma una escritura: cuando la tienen todas las réplicas de respaldo no sospechosas, o de inmediato"})
-      .unsafe("async");
+      .may_become("sync");
   f("announce-every", &Config::announce_every,
     {"how often the primary announces its role to all replicas",
      "cada cuánto anuncia el primario su papel a todas las réplicas"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .may_lower();
   f("durable", &Config::durable,
     {"the log survives a crash", "el registro de escrituras sobrevive a una caída"})
-      .unsafe("false");
+      .may_become("true");
 }
 
 PrimaryBackup::PrimaryBackup(const Config& config, const Durable& saved) : durable(saved) {

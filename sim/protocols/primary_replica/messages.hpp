@@ -133,6 +133,7 @@ struct Disconnected {
   static constexpr std::string_view name = "disconnect";
   static constexpr std::string_view spanish = "desconecta";
   static constexpr std::string_view withholds = "node.streaming";
+  static constexpr std::string_view settings = "silence";
   static constexpr Text says{"{node} gets no more writes from {primary}",
                              "{node} ya no recibe escrituras de {primary}"};
   NodeId primary;
@@ -163,6 +164,7 @@ struct Rewound {
   static constexpr std::string_view name = "rewind";
   static constexpr std::string_view spanish = "descarta";
   static constexpr std::string_view comes_of = "promote";
+  static constexpr std::string_view settings = "replication, min-replicas-to-write";
   static constexpr Text says{"{node} drops {count} {count:write|writes}",
                              "{node} descarta {count} {count:escritura|escrituras}"};
   static constexpr Text because{"{primary}, which it follows now, does not have {count:it|them}",
@@ -181,6 +183,7 @@ struct StayedOut {
   static constexpr std::string_view spanish = "queda fuera";
   static constexpr std::string_view comes_of = "promote";
   static constexpr std::string_view withholds = "node.streaming, node.received, node.applied";
+  static constexpr std::string_view settings = "rewinds";
   static constexpr Text says{"{node} does not follow {primary}, which lacks {count} of its writes",
                              "{node} no sigue a {primary}, que no tiene {count} de sus escrituras"};
   std::uint64_t count = 0;
@@ -197,6 +200,7 @@ struct LeftBehind {
   static constexpr std::string_view name = "left-behind";
   static constexpr std::string_view spanish = "rezagada";
   static constexpr std::string_view withholds = "node.streaming, node.received, node.applied";
+  static constexpr std::string_view settings = "log-keep";
   static constexpr Text says{
       "{node} cannot catch up with {primary}: it lacks {count} {count:write|writes}",
       "{node} ya no puede alcanzar a {primary}: le {count:falta|faltan} {count} {count:escritura|escrituras}"};
@@ -214,6 +218,7 @@ struct LeftBehind {
 struct Forgot {
   static constexpr std::string_view name = "forgets";
   static constexpr std::string_view spanish = "olvida";
+  static constexpr std::string_view settings = "flush-delay";
   static constexpr Text says{"{node} has lost {count} {count:write|writes}",
                              "{node} ha perdido {count} {count:escritura|escrituras}"};
   static constexpr Text because{"{count:it was|they were} not on its disk yet when it crashed",
@@ -230,6 +235,7 @@ struct StartsEmpty {
   static constexpr std::string_view spanish = "arranca vacío";
   static constexpr std::string_view withholds = "node.received, node.applied";
   static constexpr bool in_fingerprint = false;
+  static constexpr std::string_view settings = "appendonly";
   static constexpr Text says{"{node} restarts without its {count} {count:write|writes}",
                              "{node} se reinicia sin {count:su escritura|sus {count} escrituras}"};
   static constexpr Text because{"appendonly is off", "appendonly está desactivado"};
@@ -245,6 +251,7 @@ struct FellBack {
   static constexpr std::string_view spanish = "sigue solo";
   static constexpr std::string_view ends = "lacks-replicas";
   static constexpr std::string_view withholds = "not node.fallen-back";
+  static constexpr std::string_view settings = "replication.timeout";
   static constexpr Text says{
       "{node} continues without its replicas: {count} {count:write was|writes were} waiting",
       "{node} sigue sin sus réplicas: {count:esperaba|esperaban} {count} {count:escritura|escrituras}"};

@@ -36,13 +36,16 @@ struct SemiSync {
     static constexpr std::string_view kPoints[] = {"after-sync", "after-commit"};
     f("replicas", &SemiSync::replicas,
       {"how many replicas must have a write", "cuántas réplicas deben tener una escritura"})
-        .at_least(1);
+        .at_least(1)
+        .may_raise();
     f("timeout", &SemiSync::timeout,
       {"how long the primary waits for the replicas; it then continues without them until they catch up",
-       "cuánto espera el primario a las réplicas; después sigue sin ellas hasta que se ponen al día"});
+       "cuánto espera el primario a las réplicas; después sigue sin ellas hasta que se ponen al día"})
+        .may_raise();
     f.word("wait-point", &SemiSync::wait_point, kPoints,
            {"whether other clients see a write after the replicas have it, or before",
-            "si los demás clientes ven una escritura después de que la tengan las réplicas, o antes"});
+            "si los demás clientes ven una escritura después de que la tengan las réplicas, o antes"})
+        .may_become("after-sync");
   }
 };
 
@@ -73,11 +76,13 @@ struct Sync {
        "cuántas réplicas deben tener una escritura; 0: todas, también las caídas"});
     f.word("chosen", &Sync::chosen, kChosen,
            {"which replicas count: the first connected ones in file order, or any",
-            "qué réplicas cuentan: las primeras conectadas según el orden del archivo, o cualesquiera"});
+            "qué réplicas cuentan: las primeras conectadas según el orden del archivo, o cualesquiera"})
+        .may_become("any");
     f.word(
-        "until", &Sync::until, kUntil,
-        {"whether the replicas must only receive the write, or also apply it so that it can be read there",
-         "si basta con que las réplicas reciban la escritura o deben aplicarla, para que ya se pueda leer en ellas"});
+         "until", &Sync::until, kUntil,
+         {"whether the replicas must only receive the write, or also apply it so that it can be read there",
+          "si basta con que las réplicas reciban la escritura o deben aplicarla, para que ya se pueda leer en ellas"})
+        .may_become("applied");
   }
 };
 

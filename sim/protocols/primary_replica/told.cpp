@@ -35,24 +35,29 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
     {"when a write is acknowledged to the client", "cuándo se confirma una escritura al cliente"})
       .synonyms("mode")
       .compared()
-      .unsafe("async");
+      .may_become("sync");
   f("flush-delay", &Config::flush_delay,
     {"maximum delay from the acknowledgement of a write until it is on the primary's disk; 0s: it is "
      "on disk first",
      "retraso máximo desde que se confirma una escritura hasta que está en el disco del primario; 0s: "
-     "se guarda antes de confirmarla"});
+     "se guarda antes de confirmarla"})
+      .may_lower()
+      .may_become("0s");
   f("log-keep", &Config::log_keep,
     {"how long the primary keeps writes in its log for replicas that lack them; 0s: no limit",
      "cuánto tiempo guarda el primario las escrituras en su registro para las réplicas que no las "
-     "tienen; 0s: sin límite"});
+     "tienen; 0s: sin límite"})
+      .may_raise();
   f.word("reads", &Config::reads, kReads,
          {"when a replica answers reads: immediately from its own data, once it has the writes that the "
           "client sent through it, or never",
           "cuándo responde una réplica a las lecturas: de inmediato con sus datos, cuando tiene las "
-          "escrituras que el cliente envió a través de ella, o nunca"});
+          "escrituras que el cliente envió a través de ella, o nunca"})
+      .may_become("primary");
   f("own-writes-timeout", &Config::own_writes_timeout,
     {"how long a read waits for its client's own writes before it is redirected to the primary; 0s: no limit",
-     "cuánto espera una lectura a las escrituras de su cliente antes de remitirse al primario; 0s: sin límite"});
+     "cuánto espera una lectura a las escrituras de su cliente antes de remitirse al primario; 0s: sin límite"})
+      .tunable();
   f("forwards-writes", &Config::forwards_writes,
     {"whether a replica forwards writes to the primary, like a proxy; otherwise it refuses them",
      "si una réplica reenvía las escrituras al primario, como un proxy; si no, las rechaza"});
@@ -64,37 +69,45 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
   f("apply-workers", &Config::apply_workers,
     {"how many writes to different keys a replica applies at once",
      "cuántas escrituras de claves distintas aplica una réplica a la vez"})
-      .at_least(1);
+      .at_least(1)
+      .may_raise();
   f("silence", &Config::silence,
     {"time without a sign of life after which a connection between servers is dropped",
      "tiempo sin señales de vida tras el que se da por perdida una conexión entre servidores"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .tunable();
   f("retry", &Config::retry,
     {"how long a replica waits before it connects again; 0s: 60s with semi-sync (MySQL), otherwise 5s (PostgreSQL)",
-     "cuánto espera una réplica para volver a conectarse; 0s: 60s con semi-sync (MySQL), si no, 5s (PostgreSQL)"});
+     "cuánto espera una réplica para volver a conectarse; 0s: 60s con semi-sync (MySQL), si no, 5s (PostgreSQL)"})
+      .may_lower();
   f("rewinds", &Config::rewinds,
     {"whether a node drops writes that its new primary lacks; otherwise it keeps them and does not "
      "follow that primary",
      "si un nodo descarta las escrituras que no tiene su nuevo primario; si no, las conserva y no "
-     "sigue a ese primario"});
+     "sigue a ese primario"})
+      .may_become("true");
   f("start-time", &Config::start_time,
-    {"time that a stopped server needs to start", "tiempo que tarda en arrancar un servidor parado"})
-      .given();
+    {"time that a stopped server needs to start", "tiempo que tarda en arrancar un servidor parado"});
   static constexpr std::string_view kEngines[] = {"sql", "redis"};
   f.word(
-       "engine", &Config::engine, kEngines,
-       {"with redis, replicas report every second and copy even an empty primary, and semi-sync means WAIT",
-        "con redis, las réplicas informan cada segundo y copian incluso un primario vacío, y semi-sync equivale a WAIT"})
-      .given();
+      "engine", &Config::engine, kEngines,
+      {"with redis, replicas report every second and copy even an empty primary, and semi-sync means WAIT",
+       "con redis, las réplicas informan cada segundo y copian incluso un primario vacío, y semi-sync equivale a WAIT"});
   f("appendonly", &Config::appendonly,
     {"whether the data survives a restart", "si los datos sobreviven a un reinicio"})
-      .unsafe("false");
+      .may_become("true")
+      .reviewed();
   f("min-replicas-to-write", &Config::min_replicas_to_write,
     {"the primary refuses writes unless so many replicas answer",
-     "el primario rechaza las escrituras si no responden tantas réplicas"});
+     "el primario rechaza las escrituras si no responden tantas réplicas"})
+      .may_raise()
+      .may_become("1")
+      .reviewed();
   f("min-replicas-max-lag", &Config::min_replicas_max_lag,
     {"silence after which a replica no longer counts for that",
-     "silencio tras el que una réplica deja de contar para eso"});
+     "silencio tras el que una réplica deja de contar para eso"})
+      .may_lower()
+      .reviewed();
   f("replica-priority", &Config::replica_priority,
     {"sentinels prefer the lowest number, and never promote 0",
      "los centinelas prefieren el número más bajo, y nunca promueven el 0"});

@@ -111,6 +111,7 @@ struct Port {
 struct FallsShort {
   static constexpr std::string_view name = "falls-short";
   static constexpr std::string_view spanish = "sin quórum";
+  static constexpr std::string_view settings = "timeout";
   static constexpr Text says{
       "{node} gets only {answers} of {needed} required answers for key {key}",
       "{node} recibe solo {answers} de las {needed} respuestas necesarias para la clave {key}"};
@@ -128,6 +129,7 @@ struct FallsShort {
 struct HandsOver {
   static constexpr std::string_view name = "hands-over";
   static constexpr std::string_view spanish = "entrega";
+  static constexpr std::string_view settings = "hand-over-every";
   static constexpr Text says{"{node} hands {count} {count:write|writes} over to {to}",
                              "{node} entrega {count} {count:escritura|escrituras} a {to}"};
   static constexpr Text because{"{to} did not answer when the writes were made",
@@ -144,6 +146,7 @@ struct HandsOver {
 struct Forgets {
   static constexpr std::string_view name = "forgets";
   static constexpr std::string_view spanish = "olvida";
+  static constexpr std::string_view settings = "sync";
   static constexpr Text says{"{node} has lost the last writes of {count} {count:key|keys}",
                              "{node} ha perdido las últimas escrituras de {count} {count:clave|claves}"};
   static constexpr Text because{"they had not been synced to the disk when it crashed",

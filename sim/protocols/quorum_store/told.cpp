@@ -47,11 +47,13 @@ void QuorumStore::Config::fields(Fields<Config>& f) {
   f("write-quorum", &Config::write_quorum,
     {"W: how many replicas must have a write", "W: cuántas réplicas deben tener una escritura"})
       .synonyms("w")
-      .at_least(1);
+      .at_least(1)
+      .may_raise();
   f("read-quorum", &Config::read_quorum,
     {"R: how many replicas must answer a read", "R: cuántas réplicas deben responder a una lectura"})
       .synonyms("r")
-      .at_least(1);
+      .at_least(1)
+      .may_raise();
   f.word("asks", &Config::asks, asks_words,
          {"which replicas get a request: all, or only a quorum chosen at random",
           "qué réplicas reciben una petición: todas, o solo un quórum elegido al azar"});
@@ -60,38 +62,48 @@ void QuorumStore::Config::fields(Fields<Config>& f) {
           "qué réplicas reciben una lectura: igual que en las escrituras, todas, o solo un quórum"});
   f("speculative-retry", &Config::speculative_retry,
     {"time after which a read sent to a quorum is also sent to one more replica; 0s: never",
-     "tiempo tras el que una lectura enviada a un quórum se envía a una réplica más; 0s: nunca"});
+     "tiempo tras el que una lectura enviada a un quórum se envía a una réplica más; 0s: nunca"})
+      .may_lower()
+      .may_become("50ms");
   f.word("stamped-by", &Config::stamped_by, stamped_by_words,
          {"the wall clock that timestamps a write; the latest timestamp wins",
           "el reloj que pone la marca de tiempo a una escritura; gana la marca más reciente"});
   f("timeout", &Config::timeout,
     {"how long to wait for a node's answer before skipping that node",
      "cuánto se espera la respuesta de un nodo antes de prescindir de él"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .tunable();
   f("read-repair", &Config::read_repair,
     {"whether a read gives the newest value to replicas that answered with an older one",
-     "si una lectura da el valor más nuevo a las réplicas que respondieron con uno anterior"});
+     "si una lectura da el valor más nuevo a las réplicas que respondieron con uno anterior"})
+      .may_become("true");
   f("blocking-repair", &Config::blocking_repair,
     {"whether a read answers only when all replicas that it waited for have the newest value",
-     "si una lectura solo responde cuando todas las réplicas a las que esperó tienen el valor más nuevo"});
+     "si una lectura solo responde cuando todas las réplicas a las que esperó tienen el valor más nuevo"})
+      .may_become("true");
   f("hints", &Config::hints,
     {"whether a coordinator keeps a write for replicas that do not answer, and hands it over later",
      "si un coordinador guarda una escritura para las réplicas que no responden, y se la entrega después"})
-      .synonyms("hinted-handoff");
+      .synonyms("hinted-handoff")
+      .may_become("true");
   f("max-hint-window", &Config::max_hint_window,
     {"time without an answer from a replica after which a coordinator stores no more hints for it; "
      "0s: no limit",
      "tiempo sin respuesta de una réplica tras el que un coordinador deja de guardarle escrituras; "
-     "0s: sin límite"});
+     "0s: sin límite"})
+      .may_raise();
   f("sloppy", &Config::sloppy,
     {"whether other nodes replace unresponsive replicas and count towards the quorum",
-     "si otros nodos sustituyen a las réplicas que no responden y cuentan para el quórum"});
+     "si otros nodos sustituyen a las réplicas que no responden y cuentan para el quórum"})
+      .may_become("false");
   f("hand-over-every", &Config::hand_over_every,
     {"time between attempts to deliver hints (writes kept for other replicas)",
      "tiempo entre intentos de entregar las escrituras guardadas para otras réplicas"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .may_lower();
   f("sync", &Config::sync,
-    {"when a replica syncs writes to its disk", "cuándo sincroniza una réplica las escrituras con su disco"});
+    {"when a replica syncs writes to its disk", "cuándo sincroniza una réplica las escrituras con su disco"})
+      .may_become("each-write");
   f("write-leg", &Config::write_leg,
     {"W: delay of a write to a replica, in addition to the network's",
      "W: retraso de una escritura hasta una réplica, además del de la red"});

@@ -131,14 +131,16 @@ void Raft::Config::fields(Fields<Config>& f) {
     {"time between two heartbeats of the leader", "tiempo entre dos latidos del líder"})
       .at_least(kShortest)
       .at_most(kLongest)
-      .synonyms("heartbeat, interval");
+      .synonyms("heartbeat, interval")
+      .may_lower();
   f("election-timeout", &Config::election_timeout,
     {"shortest silence of the leader that starts an election",
      "silencio mínimo del líder que provoca una elección"})
       .at_least(kShortest)
       .at_most(kLongest)
       .awaits_answer()
-      .synonyms("timeout");
+      .synonyms("timeout")
+      .tunable();
   f("longest-election-timeout", &Config::longest_timeout,
     {"each wait is drawn up to this time; 0s: twice election-timeout, less one heartbeat",
      "cada espera se sortea hasta este tiempo; 0s: el doble de election-timeout, menos un latido"})
@@ -146,14 +148,16 @@ void Raft::Config::fields(Fields<Config>& f) {
   f("pre-vote", &Config::has_pre_vote,
     {"a server raises its term only if a majority would vote for it",
      "un servidor solo aumenta su mandato si una mayoría lo votaría"})
-      .compared();
+      .compared()
+      .may_become("true");
   f("check-quorum", &Config::checks_quorum,
     {"a leader without a majority steps down, and a server that hears a leader ignores candidates",
      "un líder sin mayoría deja de serlo, y un servidor que oye a un líder ignora a los candidatos"})
-      .unsafe("false");
+      .may_become("true");
   f.word("reads", &Config::reads, kReads,
          {"index: a majority confirms each read; lease: the leader answers at once",
-          "index: una mayoría confirma cada lectura; lease: el líder responde de inmediato"});
+          "index: una mayoría confirma cada lectura; lease: el líder responde de inmediato"})
+      .may_become("index");
   f("sync", &Config::sync, {"time of one write to disk", "duración de una escritura en disco"})
       .at_most(kLongest)
       .synonyms("fsync, disk");
@@ -178,19 +182,20 @@ void Raft::Config::fields(Fields<Config>& f) {
      "un servidor que arranca y alcanza a otros dos se salta casi todo su primer plazo de elección"});
   f("batch", &Config::batch, {"most entries in one message", "máximo de entradas por mensaje"})
       .at_least(1)
-      .at_most(1'000'000);
+      .at_most(1'000'000)
+      .may_raise();
   f("snapshot-count", &Config::snapshot_count,
     {"entries between two snapshots", "entradas entre dos instantáneas"})
       .at_least(1);
   f("snapshot-catchup-entries", &Config::kept_entries,
     {"entries before a snapshot that stay in the log",
-     "entradas anteriores a una instantánea que se conservan en el registro"});
+     "entradas anteriores a una instantánea que se conservan en el registro"})
+      .may_raise();
   f.word("bug", &Config::bug, kBugs,
          {"a known mistake to build in", "un error conocido que se introduce a propósito"});
   f("few-heartbeats", &Config::has_few_heartbeats,
     {"a faster simulation with two heartbeats in each election-timeout. etcd has no such setting",
-     "una simulación más rápida, con dos latidos por cada election-timeout. etcd no tiene este ajuste"})
-      .given();
+     "una simulación más rápida, con dos latidos por cada election-timeout. etcd no tiene este ajuste"});
 }
 
 std::vector<UserText> Raft::refuse(const Config& config, const Surroundings& around) {

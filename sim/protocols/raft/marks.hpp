@@ -11,6 +11,7 @@ struct PreVote {
   static constexpr std::string_view name = "pre-vote";
   static constexpr std::string_view spanish = "sondea";
   static constexpr std::string_view comes_of = kSilentLeader;
+  static constexpr std::string_view settings = "election-timeout";
   static constexpr Text says{"{node} asks for pre-votes", "{node} inicia una votación previa"};
   Term term = 0;
   static void fields(Fields<PreVote>& f) { f("term", &PreVote::term, kTermHelp); }
@@ -20,6 +21,7 @@ struct Campaign {
   static constexpr std::string_view name = "campaign";
   static constexpr std::string_view spanish = "se presenta";
   static constexpr std::string_view comes_of = kSilentLeader;
+  static constexpr std::string_view settings = "pre-vote, election-timeout";
   static constexpr Text says{"{node} stands for election in term {term}",
                              "{node} se presenta a líder del mandato {term}"};
   Term term = 0;
@@ -104,6 +106,7 @@ struct LostQuorum {
   static constexpr std::string_view name = "lost-quorum";
   static constexpr std::string_view spanish = "sin quórum";
   static constexpr std::string_view withholds = "node.leader, node.state, node.committed, node.replies";
+  static constexpr std::string_view settings = "election-timeout";
   static constexpr Text says{
       "{node} steps down with only {heard} of {voters} voters (without {silent})",
       "{node} deja de ser líder al contar solo con {heard} de {voters} votantes (sin {silent})"};
@@ -140,6 +143,7 @@ struct TransferFailed {
   static constexpr std::string_view name = "transfer-failed";
   static constexpr std::string_view spanish = "traspaso fallido";
   static constexpr std::string_view withholds = "target.leader, target.state";
+  static constexpr std::string_view settings = "election-timeout";
   static constexpr Text says{"{node} abandons the transfer to {target} and stays leader",
                              "{node} abandona el traspaso a {target} y sigue siendo líder"};
   static constexpr Text because{"{target} did not take over in time", "{target} no tomó el relevo a tiempo"};
@@ -186,6 +190,7 @@ struct Truncate {
 struct Installed {
   static constexpr std::string_view name = "snapshot-installed";
   static constexpr std::string_view spanish = "instantánea";
+  static constexpr std::string_view settings = "snapshot-catchup-entries";
   static constexpr Text says{"{node} installs a snapshot up to entry {index}",
                              "{node} instala una instantánea hasta la entrada {index}"};
   static constexpr Text because{"the leader has dropped the entries that it lacks",

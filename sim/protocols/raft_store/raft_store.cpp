@@ -21,11 +21,13 @@ void RaftStore::Config::fields(Fields<Config>& f) {
        "consistency", &Config::consistency, kLevels,
        {"linearizable: a read asks the leader; serializable: it returns the local value, which may be old",
         "linearizable: una lectura consulta al líder; serializable: devuelve el valor local, que puede ser antiguo"})
-      .synonyms("reads");
+      .synonyms("reads")
+      .may_become("linearizable");
   f("request-timeout", &Config::request_timeout,
     {"time after which the server gives up on a request",
      "tiempo tras el que el servidor abandona una petición"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .tunable();
 }
 
 std::optional<LocalTime> RaftStore::admit(Ctx& ctx, OperationId operation, Request request) {

@@ -47,7 +47,8 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
      "cuánto espera una respuesta antes de probar el siguiente servidor"})
       .synonyms("timeout")
       .at_least(std::chrono::microseconds{1})
-      .awaits_answer();
+      .awaits_answer()
+      .tunable();
   f("retries", &Config::retries, {"maximum number of retries", "número máximo de reintentos"}).tunable();
   f("keys", &Config::keys, {"registers in use, numbered from 0", "registros en uso, numerados desde 0"})
       .at_least(1);
@@ -72,8 +73,7 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
     {"its time without service counts in probe.outage", "su tiempo sin servicio cuenta en probe.outage"});
   f("calm-interval", &Config::calm_interval,
     {"the wait after a success, if no other operation is open; 0s: rate always applies",
-     "la espera tras un éxito, si no queda otra operación abierta; 0s: siempre se aplica rate"})
-      .given();
+     "la espera tras un éxito, si no queda otra operación abierta; 0s: siempre se aplica rate"});
 }
 
 Peers RegisterClient::servers_of(Ctx& ctx) {

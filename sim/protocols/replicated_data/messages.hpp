@@ -185,6 +185,7 @@ struct Look {
 struct FallsShort {
   static constexpr std::string_view name = "falls-short";
   static constexpr std::string_view spanish = "faltan réplicas";
+  static constexpr std::string_view settings = "timeout";
   static constexpr Text says{
       "{node} reaches only {answers} of {needed} required replicas for key {key}",
       "{node} alcanza solo {answers} de las {needed} réplicas necesarias para la clave {key}"};
@@ -210,6 +211,7 @@ struct Refuses {
 struct TakesOver {
   static constexpr std::string_view name = "takes-over";
   static constexpr std::string_view spanish = "hereda";
+  static constexpr std::string_view settings = "max-pruning-dissemination";
   static constexpr Text says{"{node} takes over the changes of {removed} to key {key}",
                              "{node} asume los cambios de {removed} en la clave {key}"};
   static constexpr Text because{"all members know that {removed} was removed",

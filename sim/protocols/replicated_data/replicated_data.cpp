@@ -80,24 +80,29 @@ void ReplicatedData::Config::fields(Fields<Config>& f) {
   f("write-level", &Config::write_level,
     {"how many replicas must have a change before it is confirmed",
      "cuántas réplicas deben tener un cambio para confirmarlo"})
-      .compared();
+      .compared()
+      .may_become("majority");
   f("read-level", &Config::read_level,
-    {"how many replicas a read merges", "cuántas réplicas fusiona una lectura"});
+    {"how many replicas a read merges", "cuántas réplicas fusiona una lectura"})
+      .may_become("majority");
   f("timeout", &Config::timeout,
     {"how long an operation waits for replicas; after a fifth of this time, it also asks other replicas",
      "cuánto espera una operación a las réplicas; pasada la quinta parte de ese tiempo, pregunta "
      "también a otras"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_raise();
   f("gossip-interval", &Config::gossip_interval,
     {"time between comparisons with another replica; rounds of deltas use a fifth of this time, but "
      "at least 200ms",
      "tiempo entre comparaciones con otra réplica; entre rondas de deltas pasa la quinta parte, con "
      "un mínimo de 200ms"})
       .synonyms("sync, sync-interval, interval")
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_lower();
   f("max-delta-elements", &Config::max_delta_elements,
     {"maximum number of keys in one gossip message", "número máximo de claves en un mensaje de rumores"})
-      .at_least(1);
+      .at_least(1)
+      .may_raise();
   f("delta-crdt", &Config::delta_crdt,
     {"whether changes spread as deltas; otherwise gossip spreads whole values",
      "si los cambios se difunden como deltas; si no, como valores enteros, por rumores"});
@@ -112,12 +117,14 @@ void ReplicatedData::Config::fields(Fields<Config>& f) {
     {"time from a member's removal until another member takes over its changes; time with an "
      "unreachable member does not count",
      "tiempo desde que se elimina un miembro hasta que otro asume sus cambios; no cuenta el tiempo "
-     "con algún miembro inalcanzable"});
+     "con algún miembro inalcanzable"})
+      .may_raise();
   f("pruning-marker-time-to-live", &Config::pruning_marker_time_to_live,
     {"how long a removed member's part is still pruned from values that arrive late; 0: 6 hours, or "
      "10 days for durable values",
      "durante cuánto tiempo se sigue quitando la parte de un miembro eliminado de los valores que "
-     "llegan tarde; 0: 6 horas, o 10 días si son persistentes"});
+     "llegan tarde; 0: 6 horas, o 10 días si son persistentes"})
+      .may_raise();
   f("prefer-oldest", &Config::prefer_oldest,
     {"whether operations ask the oldest members first",
      "si las operaciones preguntan primero a los miembros más antiguos"});
@@ -127,7 +134,7 @@ void ReplicatedData::Config::fields(Fields<Config>& f) {
       .filters_peers();
   f("durable", &Config::durable,
     {"whether the values survive a crash", "si los valores sobreviven a una caída"})
-      .unsafe("false");
+      .may_become("true");
 }
 
 std::vector<UserText> ReplicatedData::refuse(const Config& config, const Surroundings& around) {

@@ -15,14 +15,17 @@ void Register::Config::fields(Fields<Config>& f) {
           "members has it, or immediately",
           "cuándo se confirma una escritura: cuando la tienen todos los miembros alcanzables, cuando la "
           "tiene la mayoría del total, o de inmediato"})
-      .compared();
+      .compared()
+      .may_become("majority");
   f("announce-every", &Config::announce_every,
     {"how often the primary announces its role to the members",
      "cada cuánto anuncia el primario su papel a los miembros"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .may_lower();
   f("wait-for-margin", &Config::wait_for_margin,
     {"whether a new primary waits for the down-removal-margin of split-brain",
-     "si el nuevo primario espera a que pase el down-removal-margin de split-brain"});
+     "si el nuevo primario espera a que pase el down-removal-margin de split-brain"})
+      .may_become("true");
 }
 
 // Who leads.

@@ -61,6 +61,7 @@ struct Promote {
   static constexpr std::string_view name = "promote";
   static constexpr std::string_view spanish = "primario";
   static constexpr std::string_view withholds = "others.primary";
+  static constexpr std::string_view settings = "wait-for-margin";
   static constexpr Text says{"{node} becomes primary", "{node} pasa a ser primario"};
   static constexpr Text because{"{node} is the oldest member; epoch {epoch} begins",
                                 "{node} es el miembro más antiguo; empieza la época {epoch}"};
@@ -76,6 +77,7 @@ struct Promote {
 struct Lose {
   static constexpr std::string_view name = "lose";
   static constexpr std::string_view spanish = "pierde";
+  static constexpr std::string_view settings = "acknowledge";
   static constexpr Text says{"{node} loses {count} {count:write|writes}",
                              "{node} pierde {count} {count:escritura|escrituras}"};
   static constexpr Text because{

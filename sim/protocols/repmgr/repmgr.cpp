@@ -29,7 +29,9 @@ void Repmgr::Config::fields(Fields<Config>& f) {
   static constexpr std::string_view kModes[] = {"manual", "automatic"};
   f.word("failover", &Config::failover, kModes,
          {"whether the daemon may promote its server", "si el demonio puede promover su servidor"})
-      .compared();
+      .compared()
+      .may_become("automatic,manual")
+      .reviewed();
   f("monitor-interval-secs", &Config::monitor_interval_secs,
     {"time between two checks of the primary", "tiempo entre dos comprobaciones del primario"})
       .at_least(std::chrono::seconds{1});
@@ -39,9 +41,11 @@ void Repmgr::Config::fields(Fields<Config>& f) {
       .at_least(std::chrono::seconds{1});
   f("reconnect-attempts", &Config::reconnect_attempts,
     {"further checks before an election", "comprobaciones adicionales antes de una elección"})
-      .at_most(10000);
+      .at_most(10000)
+      .may_lower();
   f("reconnect-interval", &Config::reconnect_interval,
-    {"time between two of these checks", "tiempo entre dos de esas comprobaciones"});
+    {"time between two of these checks", "tiempo entre dos de esas comprobaciones"})
+      .may_lower();
   f("priority", &Config::priority,
     {"among equal logs, the highest number wins; 0 is never promoted",
      "a igual registro gana el número más alto; el 0 nunca se promueve"});
@@ -49,12 +53,16 @@ void Repmgr::Config::fields(Fields<Config>& f) {
     {"a failover needs a reachable node in the primary's location",
      "un relevo exige alcanzar algún nodo en la ubicación del primario"});
   f("primary-visibility-consensus", &Config::primary_visibility_consensus,
-    {"no failover while another node sees the primary", "no hay relevo mientras otro nodo vea al primario"});
+    {"no failover while another node sees the primary", "no hay relevo mientras otro nodo vea al primario"})
+      .may_become("true")
+      .reviewed();
   f("child-nodes-connected-min-count", &Config::child_nodes_connected_min_count,
     {"the daemon stops a primary with fewer replicas; 0: never",
-     "el demonio para un primario con menos réplicas; 0: nunca"});
+     "el demonio para un primario con menos réplicas; 0: nunca"})
+      .may_become("1");
   f("child-nodes-disconnect-timeout", &Config::child_nodes_disconnect_timeout,
-    {"how long the replicas must be missing for that", "cuánto tiempo deben faltar las réplicas para eso"});
+    {"how long the replicas must be missing for that", "cuánto tiempo deben faltar las réplicas para eso"})
+      .may_lower();
   f("witness", &Config::witness,
     {"the node has no replica, and only counts in elections",
      "el nodo no tiene réplica, y solo cuenta en las elecciones"});
@@ -217,7 +225,7 @@ void Repmgr::miss_primary(Ctx& ctx) {
       return enter(ctx, config.witness ? Phase::degraded : Phase::electing, Duration{0});
     case Phase::electing:
       if (const auto [why, rival] = objection(ctx); !why.empty()) {
-        ctx.mark(admin::Abstains{server_, rival}, {.says = why, .marks = {last_mark_}});
+        ctx.mark(Abstains{server_, rival}, {.says = why, .marks = {last_mark_}});
         return enter(ctx, Phase::degraded, config.monitor_interval_secs);
       }
       // The command that promotes looks for a primary once more.

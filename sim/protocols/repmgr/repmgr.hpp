@@ -52,6 +52,7 @@ struct Finds {
 struct GivesUp {
   static constexpr std::string_view name = "primary-given-up";
   static constexpr std::string_view spanish = "desiste";
+  static constexpr std::string_view settings = "reconnect-attempts, reconnect-interval";
   static constexpr Text says{"{node} gives {primary} up", "{node} da por perdido a {primary}"};
   static constexpr Text because{"all attempts to reconnect have failed",
                                 "han fallado todos los intentos de reconexión"};
@@ -62,6 +63,7 @@ struct GivesUp {
 struct Promotes {
   static constexpr std::string_view name = "promotes";
   static constexpr std::string_view spanish = "promueve";
+  static constexpr std::string_view settings = "primary-visibility-consensus";
   static constexpr Text says{"{node} promotes {server}", "{node} promueve a {server}"};
   static constexpr Text because{"it is the best replica in reach, and no primary answers",
                                 "es la mejor réplica a su alcance, y no responde ningún primario"};
@@ -72,6 +74,7 @@ struct Promotes {
 struct StopsPrimary {
   static constexpr std::string_view name = "stops-primary";
   static constexpr std::string_view spanish = "para al primario";
+  static constexpr std::string_view settings = "child-nodes-disconnect-timeout";
   static constexpr Text says{"{node} stops its primary {server}", "{node} para su primario {server}"};
   static constexpr Text because{"too few replicas were connected for child-nodes-disconnect-timeout",
                                 "hubo muy pocas réplicas conectadas durante child-nodes-disconnect-timeout"};
@@ -81,8 +84,23 @@ struct StopsPrimary {
   }
 };
 
+/// admin::Abstains, with this manager's settings.
+struct Abstains {
+  static constexpr std::string_view name = admin::Abstains::name, spanish = admin::Abstains::spanish;
+  static constexpr std::string_view withholds = admin::Abstains::withholds;
+  static constexpr std::string_view settings = "failover";
+  static constexpr Text says = admin::Abstains::says;
+  NodeId server = kNobody, rival = kNobody;
+  static void fields(Fields<Abstains>& f) {
+    f("server", &Abstains::server, {"the manager's own server", "el servidor del propio gestor"});
+    f("rival", &Abstains::rival,
+      {"the better candidate, if that is the reason", "el candidato mejor, si ese es el motivo"});
+  }
+};
+
 struct Repmgr {
   static constexpr std::string_view name = "repmgr";
+  static constexpr std::string_view settings_file = "repmgr.conf";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms = "repmgrd, PostgreSQL, Postgres";
   static constexpr Text about{
@@ -117,7 +135,7 @@ struct Repmgr {
 
   using Serves = List<admin::Reports, Port>;
   using Calls = List<admin::Port>;
-  using Marks = List<Misses, Finds, GivesUp, Promotes, StopsPrimary, admin::Abstains>;
+  using Marks = List<Misses, Finds, GivesUp, Promotes, StopsPrimary, Abstains>;
   enum class Timer : std::uint8_t { monitor, connect, promote };
   static constexpr std::string_view timer_names[] = {"monitor", "connect", "promote"};
 

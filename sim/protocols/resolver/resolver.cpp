@@ -16,13 +16,16 @@ void Resolver::Config::fields(Fields<Config>& f) {
     {"how long an answer is cached before the next look-up; it stays in use until the new answer arrives",
      "cuánto tiempo se guarda una respuesta antes de repetir la consulta; sigue en uso hasta que "
      "llega la nueva"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .may_lower();
   f("retry", &Config::retry,
     {"how long to wait for the directory's answer before retrying",
      "cuánto se espera la respuesta del directorio antes de reintentar"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .may_lower();
   f("renew", &Config::renew,
-    {"how often it renews its registration; 0s: never", "cada cuánto renueva su registro; 0s: nunca"});
+    {"how often it renews its registration; 0s: never", "cada cuánto renueva su registro; 0s: nunca"})
+      .may_lower();
 }
 
 void Resolver::on_start(Ctx& ctx) {

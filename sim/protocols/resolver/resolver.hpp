@@ -16,6 +16,7 @@ namespace netsplit {
 struct Relocate {
   static constexpr std::string_view name = "relocate";
   static constexpr std::string_view spanish = "localiza";
+  static constexpr std::string_view settings = "ttl";
   static constexpr Text says{"{node} learns the new address of {peer}",
                              "{node} obtiene la nueva dirección de {peer}"};
   static constexpr Text because{"{nodes:its last answer is|their last answers are} {age} old",

@@ -42,6 +42,7 @@ struct Port {
 struct SubjectivelyDown {
   static constexpr std::string_view name = "sdown";
   static constexpr std::string_view spanish = "sospecha";
+  static constexpr std::string_view settings = "down-after-milliseconds";
   static constexpr Text says{"{node} suspects {primary}", "{node} sospecha de {primary}"};
   NodeId primary;
   static void fields(Fields<SubjectivelyDown>& f) {
@@ -61,6 +62,7 @@ struct UpAgain {
 struct ObjectivelyDown {
   static constexpr std::string_view name = "odown";
   static constexpr std::string_view spanish = "da por caído";
+  static constexpr std::string_view settings = "quorum";
   static constexpr Text says{"{node} declares {primary} down", "{node} da por caído a {primary}"};
   static constexpr Text because{"a quorum of sentinels suspects it",
                                 "un cuórum de centinelas sospecha de él"};
@@ -76,6 +78,7 @@ struct QuorumMissed {
   static constexpr std::string_view spanish = "sin cuórum";
   static constexpr std::string_view withholds = "primary, node.master";
   static constexpr bool in_fingerprint = false;
+  static constexpr std::string_view settings = "quorum";
   static constexpr Text says{"{node} begins no failover of {primary}",
                              "{node} no inicia el relevo de {primary}"};
   static constexpr Text because{
@@ -95,6 +98,7 @@ struct QuorumMissed {
 struct Abstains {
   static constexpr std::string_view name = admin::Abstains::name, spanish = admin::Abstains::spanish;
   static constexpr std::string_view withholds = "primary, node.master";
+  static constexpr std::string_view settings = "quorum, down-after-milliseconds";
   static constexpr Text says = admin::Abstains::says;
 };
 

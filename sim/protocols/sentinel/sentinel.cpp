@@ -22,17 +22,24 @@ void Sentinel::Config::fields(Fields<Config>& f) {
   f("quorum", &Config::quorum,
     {"sentinels that must suspect the primary before an election",
      "centinelas que deben sospechar del primario para que haya elección"})
-      .at_least(1);
+      .at_least(1)
+      .may_lower()
+      .may_become("2")
+      .reviewed();
   f("down-after-milliseconds", &Config::down_after_milliseconds,
     {"time without an answer after which a sentinel suspects a server",
      "tiempo sin respuesta tras el que un centinela sospecha de un servidor"})
       .at_least(std::chrono::milliseconds{100})
       .synonyms("down-after")
-      .compared("5s,30s");
+      .compared("5s,30s")
+      .may_lower()
+      .may_become("30s")
+      .reviewed();
   f("failover-timeout", &Config::failover_timeout,
     {"limit for a promotion; after an election, the next one waits twice as long",
      "plazo de una promoción; tras una elección, la siguiente espera el doble"})
-      .at_least(std::chrono::milliseconds{100});
+      .at_least(std::chrono::milliseconds{100})
+      .may_lower();
 }
 
 std::vector<UserText> Sentinel::refuse(const Config&, const Surroundings& around) {

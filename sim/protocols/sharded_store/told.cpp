@@ -47,21 +47,21 @@ void ShardedStore::Config::fields(Fields<Config>& f) {
   f("keys", &Config::keys,
     {"keys that exist at the start, numbered from 0; others are created when they are written",
      "claves que hay al principio, numeradas desde 0; las demás aparecen al escribirlas"})
-      .at_most(1'000'000)
-      .given();
+      .at_most(1'000'000);
   f("service", &Config::service,
     {"time that a shard takes for a read or a write; it serves one at a time",
      "tiempo que tarda un fragmento en una lectura o escritura; las atiende de una en una"});
   f("value-size", &Config::value_size,
-    {"size of a value when it moves to another shard", "tamaño de un valor al pasar a otro fragmento"})
-      .given();
+    {"size of a value when it moves to another shard", "tamaño de un valor al pasar a otro fragmento"});
   f("batch", &Config::batch, {"keys that move in one message", "claves que se mueven en un mensaje"})
-      .at_least(1);
+      .at_least(1)
+      .tunable();
   f("retry", &Config::retry,
     {"time before shards resend unacknowledged messages; a batch that takes longer on its link gets more time",
      "tiempo tras el que los fragmentos reenvían los mensajes sin confirmar; un lote que tarda más en "
      "su enlace recibe más tiempo"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .tunable();
 }
 
 std::vector<UserText> ShardedStore::advise(const Config& config, const Surroundings& around) {

@@ -81,13 +81,15 @@ void OldLeastShards::fields(Fields<OldLeastShards>& f) {
       .at_least(1);
   f("max-simultaneous", &OldLeastShards::max_simultaneous,
     {"shards that may be in transit at once", "fragmentos que pueden estar en tránsito a la vez"})
-      .at_least(1);
+      .at_least(1)
+      .tunable();
 }
 
 void NewLeastShards::fields(Fields<NewLeastShards>& f) {
   f("absolute-limit", &NewLeastShards::absolute_limit,
     {"shards that may move in a round", "fragmentos que pueden moverse en una ronda"})
-      .at_least(1);
+      .at_least(1)
+      .tunable();
   f("relative-limit", &NewLeastShards::relative_limit,
     {"share of all shards that may move in a round; at least one shard",
      "proporción de los fragmentos que puede moverse en una ronda; al menos un fragmento"});

@@ -156,6 +156,7 @@ struct Coordinates {
 struct Moves {
   static constexpr std::string_view name = "moves";
   static constexpr std::string_view spanish = "mudanza";
+  static constexpr std::string_view settings = "rebalance-interval";
   static constexpr Text says{"{shards} {shards:shard|shards} will move away from {region}",
                              "{shards} {shards:fragmento va|fragmentos van} a salir de {region}"};
   std::int64_t shards = 0;
@@ -170,6 +171,7 @@ struct Moves {
 struct GivesUp {
   static constexpr std::string_view name = "gives-up";
   static constexpr std::string_view spanish = "se rinde";
+  static constexpr std::string_view settings = "removal-margin";
   static constexpr Text says{
       "{node} removes the region of {region} and frees {shards} {shards:shard|shards}",
       "{node} elimina la región de {region} y libera {shards} {shards:fragmento|fragmentos}"};
@@ -185,6 +187,7 @@ struct GivesUp {
 struct BufferFull {
   static constexpr std::string_view name = "buffer-full";
   static constexpr std::string_view spanish = "búfer lleno";
+  static constexpr std::string_view settings = "buffer-size";
   static constexpr Text says{
       "{node} has a full buffer: {messages} {messages:message waits|messages wait} for shards without a region",
       "{node} tiene el búfer lleno: {messages} {messages:mensaje espera|mensajes esperan} a fragmentos "

@@ -52,7 +52,8 @@ void Settings::fields(Fields<Settings>& f) {
   f("rebalance-interval", &Settings::rebalance_interval,
     {"time between two checks of the shard balance",
      "tiempo entre dos comprobaciones del reparto de fragmentos"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .tunable();
   f("role", &Settings::role,
     {"nodes that host entities; the others only forward messages; default: all",
      "nodos que alojan entidades; los demás solo reenvían mensajes; por defecto, todos"})
@@ -63,15 +64,18 @@ void Settings::fields(Fields<Settings>& f) {
   f("retry-interval", &Settings::retry_interval,
     {"time after which a region asks the coordinator again",
      "tras cuánto repite una región su petición al coordinador"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_lower();
   f("buffer-size", &Settings::buffer_size,
     {"most messages that a region buffers while their destination is unknown",
      "máximo de mensajes que guarda una región mientras no conoce su destino"})
-      .at_least(1);
+      .at_least(1)
+      .may_raise();
   f("handoff-timeout", &Settings::handoff_timeout,
     {"a shard that has not left its region within this time stays there",
      "un fragmento que no ha dejado su región en este tiempo se queda en ella"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_raise();
   f("shard-start-timeout", &Settings::shard_start_timeout,
     {"if a region does not confirm a shard within this time, the coordinator repeats the request",
      "si una región no confirma un fragmento en este tiempo, el coordinador repite la petición"})
@@ -80,7 +84,8 @@ void Settings::fields(Fields<Settings>& f) {
     {"whether entities restart without a message when their shard gets a new region; this turns off "
      "automatic passivation",
      "si las entidades se reinician sin esperar un mensaje cuando su fragmento cambia de región; "
-     "desactiva el paso automático a reposo"});
+     "desactiva el paso automático a reposo"})
+      .may_become("true");
   f.word(
       "remember-entities-store", &Settings::remember_entities_store, kRememberStores,
       {"with a journal below: eventsourced keeps the names of remembered entities in it, and the coordinator's table in "
@@ -105,30 +110,35 @@ void Settings::fields(Fields<Settings>& f) {
   f("removal-margin", &Settings::removal_margin,
     {"time after a member's removal until its entities count as stopped; 0: the resolver's margin",
      "tiempo desde que se elimina un miembro hasta que sus entidades se dan por detenidas; 0: el "
-     "margen de la resolución de cerebro dividido"});
+     "margen de la resolución de cerebro dividido"})
+      .may_raise();
   f("waiting-for-state-timeout", &Settings::waiting_for_state_timeout,
     {"how long a new coordinator waits for its table, and a region for the names of a shard, before it asks again",
      "cuánto espera un coordinador nuevo su tabla, y una región los nombres de un fragmento, antes de volver a pedirlos"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_raise();
   f("updating-state-timeout", &Settings::updating_state_timeout,
     {"how long the coordinator waits until enough replicas have a change, before it writes again",
      "cuánto espera el coordinador a que suficientes réplicas tengan un cambio, antes de volver a escribirlo"})
-      .at_least(milliseconds{4});
+      .at_least(milliseconds{4})
+      .may_raise();
   f("read-majority-plus", &Settings::read_majority_plus,
     {"replicas that a read needs beyond a majority",
      "réplicas que necesita una lectura además de la mayoría"})
-      .at_most(1'000'000);
+      .at_most(1'000'000)
+      .may_raise();
   f("write-majority-plus", &Settings::write_majority_plus,
     {"replicas that a write needs beyond a majority",
      "réplicas que necesita una escritura además de la mayoría"})
-      .at_most(1'000'000);
+      .at_most(1'000'000)
+      .may_raise();
   f("majority-min-cap", &Settings::majority_min_cap,
     {"reads and writes need at least this many replicas, or all if there are fewer",
      "las lecturas y escrituras necesitan al menos este número de réplicas, o todas si hay menos"});
   f("durable", &Settings::durable,
     {"whether the names of remembered entities survive when all nodes restart",
      "si los nombres de las entidades recordadas sobreviven cuando se reinician todos los nodos"})
-      .unsafe("false");
+      .may_become("true");
   f("prefer-oldest", &Settings::prefer_oldest,
     {"whether the coordinator's table and those names are read and written on the oldest members first",
      "si la tabla del coordinador y esos nombres se leen y escriben primero en los miembros más antiguos"});

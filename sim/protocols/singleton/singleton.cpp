@@ -28,11 +28,13 @@ void Singleton::Config::fields(Fields<Config>& f) {
   f("min-number-of-hand-over-retries", &Config::min_number_of_hand_over_retries,
     {"minimum number of hand-over requests before it starts again",
      "número mínimo de peticiones de relevo antes de empezar de nuevo"})
-      .at_least(1);
+      .at_least(1)
+      .may_raise();
   f("removal-margin", &Config::removal_margin,
     {"time after a member's removal until its instance counts as stopped; 0: the resolver's margin",
      "tiempo desde que se elimina un miembro hasta que su instancia se da por detenida; 0: el margen "
-     "de la resolución de cerebro dividido"});
+     "de la resolución de cerebro dividido"})
+      .may_raise();
   f("stopping", &Config::stopping,
     {"time that the instance takes to stop", "tiempo que tarda la instancia en detenerse"});
   f("role", &Config::role,
@@ -44,17 +46,20 @@ void Singleton::Config::fields(Fields<Config>& f) {
      "la instancia solo se ejecuta mientras su nodo tiene una concesión"});
   f("lease-retry-interval", &Config::lease_retry_interval,
     {"time from a refusal until the next request", "tiempo desde un rechazo hasta la siguiente petición"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_lower();
   f("lease-heartbeat-timeout", &Config::lease_heartbeat_timeout,
     {"time without a renewal until another node can take the lease",
      "tiempo sin renovación hasta que otro nodo puede tomar la concesión"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_raise();
   f("lease-heartbeat-interval", &Config::lease_heartbeat_interval,
     {"how often the holder renews its lease", "cada cuánto renueva el titular su concesión"})
       .at_least(milliseconds{1});
   f("lease-operation-timeout", &Config::lease_operation_timeout,
     {"time without an answer that counts as a refusal", "tiempo sin respuesta que cuenta como rechazo"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_raise();
 }
 
 void Singleton::views(Views<Singleton>& v) {

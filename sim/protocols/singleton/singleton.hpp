@@ -50,6 +50,7 @@ struct InstanceStarted {
   static constexpr std::string_view name = "starts";
   static constexpr std::string_view spanish = "arranca";
   static constexpr std::string_view withholds = "others.instance";
+  static constexpr std::string_view settings = "removal-margin";
   static constexpr Text says{"the singleton starts on {node}", "la instancia única arranca en {node}"};
   static constexpr Text because{"{node} is now the oldest member", "{node} es ahora el miembro más antiguo"};
   /// Who had it, as far as it knows.
@@ -72,6 +73,7 @@ struct WaitsForLease {
   static constexpr std::string_view spanish = "sin concesión";
   static constexpr std::string_view withholds = "node.instance, node.coordinates";
   static constexpr bool in_fingerprint = false;
+  static constexpr std::string_view settings = "lease-retry-interval";
   static constexpr Text says{"{node} waits for the lease of the singleton",
                              "{node} espera la concesión de la instancia única"};
 };

@@ -149,23 +149,30 @@ void SplitBrain::Config::fields(Fields<Config>& f) {
   f("strategy", &Config::strategy,
     {"how the surviving side is chosen", "cómo se elige el lado que sobrevive"})
       .synonyms("downing, active-strategy")
-      .compared();
+      .compared()
+      .may_become("keep-majority,keep-oldest")
+      .reviewed();
   f("stable-after", &Config::stable_after,
     {"time without changes that is required before a decision",
-     "tiempo sin cambios necesario antes de decidir"});
+     "tiempo sin cambios necesario antes de decidir"})
+      .may_raise()
+      .reviewed();
   f("down-all-when-unstable", &Config::down_all_when_unstable,
     {"downs all nodes if reachability keeps changing",
      "da de baja a todos los nodos si la alcanzabilidad no se estabiliza"})
-      .time_means(UnstableAfter::name);
+      .time_means(UnstableAfter::name)
+      .may_become("on");
   f("down-removal-margin", &Config::down_removal_margin,
     {"time from a removal until other nodes take over; 0: same as stable-after, or no wait with auto-down",
      "tiempo desde una eliminación hasta que otros nodos toman el relevo; 0: igual que stable-after, "
      "o sin espera con auto-down"})
-      .off_means(Duration{0});
+      .off_means(Duration{0})
+      .may_raise();
   f("lease-operation-timeout", &Config::lease_operation_timeout,
     {"time without an answer from the lease service that counts as a refusal",
      "tiempo sin respuesta del servicio de concesiones que cuenta como rechazo"})
-      .at_least(milliseconds{1});
+      .at_least(milliseconds{1})
+      .may_raise();
   f("lease-heartbeat-interval", &Config::lease_heartbeat_interval,
     {"how often the holder renews its lease", "cada cuánto renueva el titular su concesión"})
       .at_least(milliseconds{1});

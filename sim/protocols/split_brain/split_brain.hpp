@@ -62,7 +62,8 @@ struct UnstableAfter {
   Duration margin = std::chrono::seconds{15};
   static void fields(Fields<UnstableAfter>& f) {
     f("margin", &UnstableAfter::margin, {"on top of stable-after", "además de stable-after"})
-        .at_least(std::chrono::milliseconds{1});
+        .at_least(std::chrono::milliseconds{1})
+        .may_lower();
   }
 };
 
@@ -70,6 +71,8 @@ struct UnstableAfter {
 struct SplitBrainDecision {
   static constexpr std::string_view name = "decision";
   static constexpr std::string_view spanish = "decide";
+  static constexpr std::string_view settings =
+      "strategy, stable-after, down-all-when-unstable, down-all-when-unstable.margin";
   static constexpr Text says{"{node} decides {decision}: {down}", "{node} decide {decision}: {down}"};
   static constexpr Text because{"it reaches {here} of the {members} members that count",
                                 "alcanza a {here} de los {members} miembros que cuentan"};
@@ -86,6 +89,7 @@ struct AutoDowned {
   static constexpr std::string_view name = "auto-downs";
   static constexpr std::string_view spanish = "baja automática";
   static constexpr bool in_fingerprint = false;
+  static constexpr std::string_view settings = "strategy";
   static constexpr Text says{"{node} decides to mark {down} as Down (auto-down)",
                              "{node} decide dar de baja a {down} (auto-down)"};
   NodeSet down;
@@ -108,6 +112,7 @@ struct LeaseFailed {
   static constexpr std::string_view name = "no-lease";
   static constexpr std::string_view spanish = "sin concesión";
   static constexpr std::string_view withholds = "node.holds-lease";
+  static constexpr std::string_view settings = "lease-operation-timeout";
   static constexpr Text says{"{node} does not get the lease", "{node} no consigue la concesión"};
   static constexpr Text because{"its request was refused or not answered in time",
                                 "su petición fue rechazada o no tuvo respuesta a tiempo"};
@@ -115,6 +120,7 @@ struct LeaseFailed {
 
 struct SplitBrain : Downing {
   static constexpr std::string_view name = "split-brain";
+  static constexpr std::string_view settings_file = "application.conf";
   static constexpr std::string_view synonyms = "SBR, split brain resolver, downing, dar de baja";
   static constexpr Text about{
       "split brain resolver of Akka and Pekko: decides which side of a netsplit survives",

@@ -84,6 +84,7 @@ struct SwimPort {
 struct NoAck {
   static constexpr std::string_view name = "no-ack";
   static constexpr std::string_view spanish = "sin respuesta";
+  static constexpr std::string_view settings = "timeout, indirect, period";
   static constexpr Text says{"{node} gets no ack from {peer} within a round",
                              "{node} no recibe respuesta de {peer} en su ronda"};
   static constexpr bool names_missing_messages = true;
@@ -120,6 +121,7 @@ struct Suspected {
 struct Faulty {
   static constexpr std::string_view name = "faulty";
   static constexpr std::string_view spanish = "quita";
+  static constexpr std::string_view settings = "suspicion, suspicion-timeout, reconnect";
   static constexpr Text says{"{node} removes {peer} from the member list",
                              "{node} quita a {peer} de la lista de miembros"};
   static constexpr Text because{"{by} declared {peer} faulty", "{by} dio a {peer} por caído"};

@@ -23,37 +23,48 @@ void Swim::Config::fields(Fields<Config>& f) {
      "el periodo del protocolo: una ronda, del ping al veredicto"})
       .synonyms("interval, probe-interval")
       .at_least(microseconds{1})
-      .awaits_answer();
+      .awaits_answer()
+      .tunable();
   f("timeout", &Config::timeout,
     {"after this long without an ack others are asked to ping; less than the period",
      "pasado este tiempo sin respuesta se pide a otros que pregunten; menor que el periodo"})
-      .at_least(microseconds{1});
+      .at_least(microseconds{1})
+      .may_raise();
   f("indirect", &Config::indirect,
-    {"k: how many others are asked; 0: none", "k: a cuántos otros se pide; 0: a ninguno"});
+    {"k: how many others are asked; 0: none", "k: a cuántos otros se pide; 0: a ninguno"})
+      .may_raise()
+      .may_become("3");
   f("suspicion", &Config::suspicion,
     {"a failed round raises a suspicion, which the member may refute; if off, the member is declared "
      "faulty at once",
      "una ronda fallida crea una sospecha, que el miembro puede refutar; si se desactiva, se le da "
-     "por caído de inmediato"});
+     "por caído de inmediato"})
+      .may_become("true");
   f("suspicion-timeout", &Config::suspicion_timeout,
     {"a suspect that has not refuted for this long is declared faulty",
      "quien no refuta la sospecha en este tiempo se da por caído"})
-      .at_least(microseconds{1});
+      .at_least(microseconds{1})
+      .tunable();
   f.word("selection", &Config::selection, kSelections,
          {"the target of each round: a random member, or each member in turn in a shuffled order",
-          "el destino de cada ronda: un miembro al azar, o todos por turno en un orden aleatorio"});
+          "el destino de cada ronda: un miembro al azar, o todos por turno en un orden aleatorio"})
+      .may_become("round-robin");
   f.word("phase", &Config::phase, kPeriodPhases, kPeriodPhaseHelp);
   f("lambda", &Config::lambda,
     {"each update is passed on lambda log(n + 1) times, rounded up; natural logarithm",
      "cada noticia se pasa lambda log(n + 1) veces, redondeado hacia arriba; logaritmo natural"})
       .at_least(1)
-      .at_most(1000);
+      .at_most(1000)
+      .may_raise();
   f("updates-per-message", &Config::updates_per_message,
     {"updates that a message carries at most; 0: each member learns by its own rounds only",
-     "noticias que lleva un mensaje a lo sumo; 0: cada miembro aprende solo de sus rondas"});
+     "noticias que lleva un mensaje a lo sumo; 0: cada miembro aprende solo de sus rondas"})
+      .may_raise();
   f("reconnect", &Config::reconnect,
     {"how often one of the removed members is still pinged; 0: never, as in the paper",
-     "cada cuánto se hace ping a uno de los miembros eliminados; 0: nunca, como en el artículo"});
+     "cada cuánto se hace ping a uno de los miembros eliminados; 0: nunca, como en el artículo"})
+      .may_lower()
+      .may_become("30s");
   f.word("report", &Config::report, kReports,
          {"the members reported as suspected to the protocols above: faulty members, or suspects too",
           "qué miembros se notifican como sospechosos a los protocolos superiores: los caídos, o también "
