@@ -261,6 +261,21 @@ struct TooFewMembers {
   }
 };
 
+/// Mark: a member that this node downed and removed has not returned for a while.
+struct KeepsOut {
+  static constexpr std::string_view name = "stays-removed";
+  static constexpr std::string_view spanish = "sigue fuera";
+  static constexpr std::string_view withholds = "peers.members, peers.up-members";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not take {member} back", "{node} no readmite a {member}"};
+  static constexpr Text because{"a removed member must restart to join again",
+                                "un miembro expulsado debe reiniciarse para volver a entrar"};
+  NodeId member = kNobody;
+  static void fields(Fields<KeepsOut>& f) {
+    f("member", &KeepsOut::member, {"the removed member", "el miembro expulsado"});
+  }
+};
+
 /// Mark: a leader has waited for a while for a member that is unreachable.
 struct Stuck {
   static constexpr std::string_view name = "stuck";

@@ -72,11 +72,14 @@ void Patroni::decide(Ctx& ctx) {
     return has_key_ && is_late && content_.clients.size() > 1 ? release(ctx, kSlowStart) : sleep(ctx);
   }
   down_since_.reset();
+  has_yielded_ = has_yielded_ && leader() == kNobody;
   if (has_key_) return lead(ctx);
   if (leader() != kNobody) return follow(ctx, named_leader());
   // Only the primary may initialise the store.
   const bool holds_back = ctx.now() < failsafe_until_ || (!is_initialised() && !report_.was_primary);
-  return holds_back && !report_.is_primary() ? sleep(ctx) : race(ctx);
+  if (!holds_back || report_.is_primary()) return race(ctx);
+  sleep(ctx);
+  if (ctx.now() < failsafe_until_ && !std::exchange(has_yielded_, true)) ctx.mark(YieldsToFailsafe{server_});
 }
 
 void Patroni::act_without_store(Ctx& ctx) {

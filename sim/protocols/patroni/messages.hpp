@@ -111,6 +111,22 @@ struct KeepsKey {
   static void fields(Fields<KeepsKey>& f) { f("server", &KeepsKey::server, {"its server", "su servidor"}); }
 };
 
+/// Marked once each time that the key is free while a call of the failsafe mode counts.
+struct YieldsToFailsafe {
+  static constexpr std::string_view name = "yields-to-failsafe";
+  static constexpr std::string_view spanish = "cede al failsafe";
+  static constexpr std::string_view withholds = "server.primary, node.has-key";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not compete for the free leader key",
+                             "{node} no compite por la clave de líder, que está libre"};
+  static constexpr Text because{"a primary in failsafe mode has called it within ttl",
+                                "un primario en modo failsafe lo ha llamado hace menos de ttl"};
+  NodeId server = kNobody;
+  static void fields(Fields<YieldsToFailsafe>& f) {
+    f("server", &YieldsToFailsafe::server, {"its server", "su servidor"});
+  }
+};
+
 struct Demotes {
   static constexpr std::string_view name = "stops-primary";
   static constexpr std::string_view spanish = "para al primario";

@@ -55,7 +55,7 @@ struct Patroni {
   using Serves = List<Port, leased_keys::Replies, admin::Reports>;
   using Calls = List<leased_keys::Port, admin::Port>;
   using Marks = List<Races, Acquires, Releases, LosesStore, FindsStore, Demotes, StaysInFailsafe,
-                     NamesReplicas, LosesReplica, Abstains, HasNewName, KeepsKey>;
+                     NamesReplicas, LosesReplica, Abstains, HasNewName, KeepsKey, YieldsToFailsafe>;
   enum class Timer : std::uint8_t { loop, store, server, agents, replica, exit };
   static constexpr std::string_view timer_names[] = {"loop", "store", "server", "agents", "replica", "exit"};
 
@@ -183,6 +183,8 @@ struct Patroni {
   /// The agents with a lease when there last was a leader.
   NodeSet members_;
   LocalTime failsafe_until_{};
+  /// It has marked YieldsToFailsafe since it last saw a leader.
+  bool has_yielded_ = false;
   std::optional<LocalTime> down_since_;
   bool has_store_ = true, has_key_ = false, is_in_failsafe_ = false, has_abstained_ = false;
   /// These serve `why`.

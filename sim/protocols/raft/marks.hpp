@@ -254,6 +254,26 @@ struct VoteRefused {
   }
 };
 
+/// Thesis 4.2.3. It covers votes and pre-votes.
+struct VoteIgnored {
+  static constexpr std::string_view name = "vote-ignored";
+  static constexpr std::string_view spanish = "ignora al candidato";
+  static constexpr std::string_view withholds = "peers.leader, candidate.state";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} ignores the candidate {candidate}",
+                             "{node} ignora al candidato {candidate}"};
+  static constexpr Text because{
+      "{leader=node:it is the leader itself|it still hears the leader {leader}}, and check-quorum is on",
+      "{leader=node:él mismo es el líder|aún oye al líder {leader}} y check-quorum está activado"};
+  NodeId candidate = kNobody;
+  NodeId leader = kNobody;
+  static void fields(Fields<VoteIgnored>& f) {
+    f("candidate", &VoteIgnored::candidate,
+      {"the server that asks for a vote or a pre-vote", "el servidor que pide un voto o un prevoto"});
+    f("leader", &VoteIgnored::leader, {"the leader", "el líder"});
+  }
+};
+
 struct LastVoter {
   static constexpr std::string_view name = "last-voter";
   static constexpr std::string_view spanish = "último votante";
@@ -299,7 +319,7 @@ struct Refused {
 template <template <class...> class Of>
 using AllMarks = Of<PreVote, Campaign, Voted, Elected, FirstCommit, Deposed, LostQuorum, Unanswered, Transfer,
                     TransferFailed, Resigned, SlowSync, Truncate, Installed, ChangeBegun, MembersChanged,
-                    LogLost, LastVoter, Refused, VoteRefused>;
+                    LogLost, LastVoter, Refused, VoteRefused, VoteIgnored>;
 using Mark = AllMarks<std::variant>;
 
 }  // namespace netsplit::raft

@@ -16,6 +16,9 @@ constexpr Text kNoMajority{"the last attempt found no majority within the electi
                            "el último intento no reunió una mayoría dentro del plazo de elección"};
 constexpr Text kPreVoteWon{"a majority would vote for it", "una mayoría lo votaría"};
 
+/// A candidate that was silent for so many election timeouts begins a new series of requests.
+constexpr int kRoundsBetweenSeries = 4;
+
 bool refuses_learner(const Mark& mark) {
   const auto* const refused = std::get_if<Refused>(&mark);
   return refused != nullptr && refused->learner != kNobody;
@@ -145,6 +148,8 @@ void Raft::finish_step(Ctx& ctx, Host& host) {
     ctx.wrote(kLeader);
     has_marked_unanswered_ = false;
     refused_candidates_.clear();
+    ignored_candidates_.clear();
+    knows_leader_since_ = ctx.now();
     ctx.indicate(consensus::LeaderChanged{server().is_leader(), ctx.config().election_timeout});
     propose_held(ctx, host);
     repeat_reads(ctx, host, Duration{0});
@@ -199,7 +204,19 @@ std::optional<Because> Raft::explain(Ctx& ctx, const Mark& mark) {
                  .marks = {attempts_after_}};
 }
 
+/// Marks the first request of each series. Requests that cross with the election of the leader do not count.
+void Raft::note_ignored(Ctx& ctx, const VoteIgnored& ignored) {
+  if (ctx.now() - knows_leader_since_ < ctx.config().election_timeout) return;
+  const auto [last, is_first] = ignored_candidates_.try_emplace(ignored.candidate, ctx.now());
+  const Duration gap = ctx.now() - std::exchange(last->second, ctx.now());
+  if (!is_first && gap <= kRoundsBetweenSeries * ctx.config().longest_election_timeout()) return;
+  const MarkId before = ctx.last_mark();
+  ctx.mark(ignored);
+  ctx.follow(before);
+}
+
 void Raft::mark(Ctx& ctx, const Mark& mark) {
+  if (const auto* ignored = std::get_if<VoteIgnored>(&mark)) return note_ignored(ctx, *ignored);
   // A refused vote changes nothing at this server, so no later mark follows from it.
   if (const auto* refused = std::get_if<VoteRefused>(&mark)) {
     if (!contains(refused_candidates_, refused->candidate)) ctx.mark(*refused);

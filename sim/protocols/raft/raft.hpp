@@ -196,6 +196,7 @@ struct Raft final : consensus::Service {
   std::optional<Because> explain(Ctx& ctx, const Mark& mark);
   EventId note_silences(Ctx& ctx, const Mark& mark);
   void mark(Ctx& ctx, const Mark& mark);
+  void note_ignored(Ctx& ctx, const VoteIgnored& ignored);
   void apply(Ctx& ctx);
   void hold(Ctx& ctx, const consensus::Propose& request);
   void propose(Ctx& ctx, Host& host, const consensus::Propose& request);
@@ -240,6 +241,9 @@ struct Raft final : consensus::Service {
   bool has_marked_unanswered_ = false;
   /// The candidates of the marks VoteRefused since the leader changed.
   NodeSet refused_candidates_;
+  /// The last ignored request of each candidate since the leader changed.
+  std::map<NodeId, LocalTime> ignored_candidates_;
+  LocalTime knows_leader_since_{};
   /// The reason of the election that the running handler may begin. Null if netsplit finds the reason.
   const Text* election_reason_ = nullptr;
 

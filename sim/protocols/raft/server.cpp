@@ -37,7 +37,10 @@ bool Server::accepts_term(Host& host, NodeId from, const Message& message, Term 
   }
   // Thesis 4.2.3: a server that hears its leader lets no candidate disturb it.
   const bool hears_leader = is_leader() || (leader() != kNobody && host.now() < trusts_leader_until_);
-  if (request != nullptr && !request->is_transfer && rules_.checks_quorum && hears_leader) return false;
+  if (request != nullptr && !request->is_transfer && rules_.checks_quorum && hears_leader) {
+    host.mark(VoteIgnored{from, leader()});
+    return false;
+  }
   // Thesis 9.6: the term of a pre-vote has not begun.
   if (request != nullptr ? request->is_pre_vote : vote != nullptr && vote->is_pre_vote && vote->is_granted)
     return true;

@@ -15,6 +15,8 @@ namespace {
 /// 5, in parts of 10^12: the first key gets 96 of 100 operations then. Twitter's caches have up to 2.7 (their
 /// cache-trace, stat/2020Mar.md).
 constexpr std::int64_t kMostSkew = 5'000'000'000'000;
+/// The default patience. Only a more patient client can wait longer for one server.
+constexpr Duration kLongSilence = std::chrono::seconds{1};
 constexpr Text kNoStore{"nothing there serves registers: name in `servers` nodes that run a store",
                         "allí nada guarda registros: nombre en `servers` nodos con un almacén"};
 }  // namespace
@@ -186,6 +188,21 @@ void RegisterClient::begin(Ctx& ctx, RegisterCall kind, std::int64_t key, std::i
   written_ = std::max(written_ + Duration{1}, ctx.wall());
   pending_.add(id, {kind, key, value, written_, server_});
   ask(ctx, id);
+  note_long_wait(ctx);
+}
+
+/// The client has no timer for this, so it looks at its oldest operation whenever it begins one.
+void RegisterClient::note_long_wait(Ctx& ctx) {
+  if (!served_ || ctx.now() - *served_ <= kLongSilence) return;
+  const Pending& oldest = pending_.begin()->second;
+  const Duration waited = ctx.now() - oldest.sent, patience = ctx.config().patience;
+  const auto servers = servers_of(ctx);
+  if (waited <= kLongSilence || waited >= patience || oldest.server != server_ || servers.size() < 2) return;
+  // Its own node is not silent: it waits for others itself.
+  if (servers[server_] == ctx.self()) return;
+  served_.reset();
+  ctx.missing(servers[server_], oldest.sent);
+  ctx.mark(ClientKeepsWaiting{servers[server_], patience});
 }
 
 void RegisterClient::ask(Ctx& ctx, OperationId id) {
@@ -195,6 +212,7 @@ void RegisterClient::ask(Ctx& ctx, OperationId id) {
   Pending& operation = *pending_.find(id);
   const NodeId server = servers[operation.server];
   operation.asked.push_back(server);
+  operation.sent = ctx.now();
   if (operation.kind == RegisterCall::put)
     ctx.send(server, Put{id, pending_.begin()->first, operation.key, operation.value, operation.written});
   else ctx.send(server, Get{id, operation.key});
@@ -221,6 +239,7 @@ void RegisterClient::end(Ctx& ctx, OperationId id, Outcome outcome, std::int64_t
   const Pending operation = *pending_.take(ctx, id);
   ctx.history(id, outcome, static_cast<std::size_t>(operation.kind), operation.key, value);
   ++(outcome == Outcome::ok ? done_ : outcome == Outcome::fail ? failed_ : unknown_);
+  if (outcome == Outcome::ok) served_ = ctx.now();
   if (ctx.config().probe) count_outage(ctx, operation.written, outcome == Outcome::ok);
   if (const Config& config = ctx.config();
       config.calm_interval > config.rate.mean_interval && outcome == Outcome::ok && pending_.size() == 0)

@@ -3,6 +3,7 @@
 // comes, and keeps the history that checkers judge.
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -38,6 +39,24 @@ struct ClientGet {
   std::int64_t key = 0;
   static void fields(Fields<ClientGet>& f) {
     f("key", &ClientGet::key, {"the register", "el registro"}).at_least(0).required();
+  }
+};
+
+/// Mark: the client sends another operation to a server that has been silent for a while.
+struct ClientKeepsWaiting {
+  static constexpr std::string_view name = "keeps-waiting";
+  static constexpr std::string_view spanish = "sigue esperando";
+  static constexpr std::string_view withholds = "node.pending, not node.pending, node.done";
+  static constexpr std::string_view settings = "patience";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} keeps waiting for {server}", "{node} sigue esperando a {server}"};
+  static constexpr Text because{"it tries another server only after its patience of {patience}",
+                                "solo prueba otro servidor tras agotar su paciencia de {patience}"};
+  NodeId server = kNobody;
+  Duration patience{};
+  static void fields(Fields<ClientKeepsWaiting>& f) {
+    f("server", &ClientKeepsWaiting::server, {"the silent server", "el servidor que no responde"});
+    f("patience", &ClientKeepsWaiting::patience, {"the wait for each answer", "la espera de cada respuesta"});
   }
 };
 
@@ -82,7 +101,7 @@ struct RegisterClient {
   using Serves = List<RegisterReplies, RegisterErrors>;
   using Calls = List<RegisterPort>;
   using Commands = List<ClientPut, ClientGet>;
-  using Marks = List<targets::WrongTarget>;
+  using Marks = List<targets::WrongTarget, ClientKeepsWaiting>;
   enum class Timer : std::uint8_t { next, patience };
   static constexpr std::string_view timer_names[] = {"next", "patience"};
   static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
@@ -127,7 +146,9 @@ struct RegisterClient {
     /// It has followed a hint since the last retry; it follows one only.
     bool redirected = false;
     /// Who was asked and has not said no: each may have done it.
-    std::vector<NodeId> asked;
+    std::vector<NodeId> asked{};
+    /// When it was last sent.
+    LocalTime sent{};
   };
 
   /// Whom it may ask.
@@ -139,6 +160,7 @@ struct RegisterClient {
   void arm_next(Ctx& ctx);
   void begin(Ctx& ctx, RegisterCall kind, std::int64_t key, std::int64_t value);
   void ask(Ctx& ctx, OperationId id);
+  void note_long_wait(Ctx& ctx);
   void retry(Ctx& ctx, OperationId id);
   void end(Ctx& ctx, OperationId id, Outcome outcome, std::int64_t value);
 
@@ -154,6 +176,8 @@ struct RegisterClient {
   /// The last success, or the end of the time that `probe.outage` has.
   WallTime probed_{};
   bool is_out_ = false;
+  /// The last success. Empty before the first one, and after the mark ClientKeepsWaiting.
+  std::optional<LocalTime> served_;
   std::uint64_t done_ = 0;
   std::uint64_t failed_ = 0;
   std::uint64_t unknown_ = 0;

@@ -19,7 +19,8 @@ constexpr Text kManual{"failover is manual", "failover vale manual"},
     kStillSeen{"{} still sees the primary", "{} aún ve al primario"},
     kFewVisible{"it reaches only {} of {} replicas and witnesses",
                 "solo alcanza {} de {} réplicas y testigos"},
-    kBetterReplica{"{} is the better candidate", "{} es mejor candidato"};
+    kBetterReplica{"{} is the better candidate", "{} es mejor candidato"},
+    kOnlyElection{"{}; repmgr holds no second election", "{}; repmgr no repite la elección"};
 
 }  // namespace
 
@@ -110,7 +111,9 @@ void Repmgr::on_timer(Ctx& ctx, Timer timer) {
   ctx.mark(Promotes{server_}, {.says = say(Promotes::because), .marks = {last_mark_}});
   admin::tell<admin::Port>(ctx, server_, admin::BecomePrimary{});
   for (const NodeId daemon : siblings(ctx)) admin::call<Port>(ctx, daemon, FollowMe{});
+  const NodeId former = durable.primary;
   follow(ctx, server_);
+  ctx.mark(LeavesPrimary{former});
 }
 
 NodeSet Repmgr::siblings(const Ctx& ctx) const {
@@ -168,8 +171,10 @@ void Repmgr::on_message(Ctx& ctx, NodeId from, const NodeRecord& record) {
 
 /// A node that still sees or awaits the old primary ignores it.
 void Repmgr::on_message(Ctx& ctx, NodeId from, const FollowMe&) {
-  if (phase_ == Phase::degraded && ctx.config().failover == Failover::automatic)
-    follow(ctx, admin::server_of(ctx, from));
+  const NodeId primary = admin::server_of(ctx, from);
+  if (phase_ == Phase::degraded && ctx.config().failover == Failover::automatic) return follow(ctx, primary);
+  if (phase_ == Phase::watching && primary != durable.primary)
+    ctx.mark(KeepsUpstream{primary, durable.primary});
 }
 
 void Repmgr::follow(Ctx& ctx, NodeId primary) {
@@ -228,6 +233,7 @@ void Repmgr::miss_primary(Ctx& ctx) {
         ctx.mark(Abstains{server_, rival}, {.says = why, .marks = {last_mark_}});
         return enter(ctx, Phase::degraded, config.monitor_interval_secs);
       }
+      note_ignored_sighting(ctx);
       // The command that promotes looks for a primary once more.
       return enter(ctx, Phase::promoting, Duration{0});
     case Phase::promoting: return ctx.arm(Timer::promote, kPromoteCommand);
@@ -235,11 +241,19 @@ void Repmgr::miss_primary(Ctx& ctx) {
   }
 }
 
+void Repmgr::note_ignored_sighting(Ctx& ctx) {
+  const auto seen = std::ranges::find_if(records_, [](const auto& each) { return each.second.sees_primary; });
+  if (seen == records_.end() || ctx.config().primary_visibility_consensus) return;
+  ctx.mark(IgnoresSighting{seen->first, durable.primary},
+           {.says = say(IgnoresSighting::because), .marks = {last_mark_}});
+  last_mark_ = ctx.last_mark();
+}
+
 Repmgr::Objection Repmgr::objection(const Ctx& ctx) const {
   const Config& config = ctx.config();
   if (config.failover == Failover::manual) return {say(kManual)};
   if (config.priority == 0) return {say(kZeroPriority)};
-  if (!reports_.contains(server_)) return {say(kNoCandidate)};
+  if (!reports_.contains(server_)) return {say(kOnlyElection, say(kNoCandidate))};
   const auto location_of = [&](NodeId server) {
     return durable.locations.contains(server) ? durable.locations.at(server) : config.location;
   };
@@ -256,12 +270,13 @@ Repmgr::Objection Repmgr::objection(const Ctx& ctx) const {
     ++visible;
     sees_location = sees_location || record.location == location_of(durable.primary);
     if (config.primary_visibility_consensus && record.sees_primary)
-      return {say(kStillSeen, ctx.name_of(daemon))};
+      return {say(kOnlyElection, say(kStillSeen, ctx.name_of(daemon)))};
     if (server != kNobody && record.priority > 0)
       best = std::max(best, std::tuple(reports_.at(server).position, record.priority, ~server.value));
   }
-  if (!sees_location) return {say(kOtherLocation)};
-  if (2 * visible <= others.size() + 1) return {say(kFewVisible, visible, others.size() + 1)};
+  if (!sees_location) return {say(kOnlyElection, say(kOtherLocation))};
+  if (2 * visible <= others.size() + 1)
+    return {say(kOnlyElection, say(kFewVisible, visible, others.size() + 1))};
   const NodeId winner{~std::get<2>(best)};
   return winner == server_ ? Objection{} : Objection{say(kBetterReplica, ctx.name_of(winner)), winner};
 }

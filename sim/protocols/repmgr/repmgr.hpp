@@ -98,6 +98,60 @@ struct Abstains {
   }
 };
 
+/// The winner of an election goes on although another node has the primary in sight.
+struct IgnoresSighting {
+  static constexpr std::string_view name = "sighting-ignored";
+  static constexpr std::string_view spanish = "ignora al testigo";
+  static constexpr std::string_view settings = "primary-visibility-consensus";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} ignores that {observer} still sees {primary}",
+                             "{node} pasa por alto que {observer} aún ve a {primary}"};
+  static constexpr Text because{"primary-visibility-consensus is off",
+                                "primary-visibility-consensus está desactivado"};
+  NodeId observer = kNobody;
+  NodeId primary = kNobody;
+  static void fields(Fields<IgnoresSighting>& f) {
+    f("observer", &IgnoresSighting::observer,
+      {"the witness, or the daemon of another replica", "el testigo, o el demonio de otra réplica"});
+    f("primary", &IgnoresSighting::primary, {"the primary", "el primario"});
+  }
+};
+
+/// Marked at the promotion, because no daemon looks at the former primary afterwards.
+struct LeavesPrimary {
+  static constexpr std::string_view name = "no-demotion";
+  static constexpr std::string_view spanish = "no degrada";
+  static constexpr std::string_view withholds = "not server.primary";
+  static constexpr std::string_view settings = "child-nodes-connected-min-count";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not demote the former primary {server}",
+                             "{node} no degrada al antiguo primario {server}"};
+  static constexpr Text because{
+      "repmgr never demotes a primary; an operator must rejoin it as a replica",
+      "repmgr nunca degrada a un primario; un operador debe reincorporarlo como réplica"};
+  NodeId server = kNobody;
+  static void fields(Fields<LeavesPrimary>& f) {
+    f("server", &LeavesPrimary::server, {"the former primary", "el antiguo primario"});
+  }
+};
+
+/// A daemon gets the notice of a new primary while it has no trouble with the old one.
+struct KeepsUpstream {
+  static constexpr std::string_view name = "keeps-upstream";
+  static constexpr std::string_view spanish = "no sigue al nuevo";
+  static constexpr std::string_view withholds = "node.upstream";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not follow the new primary {primary}",
+                             "{node} no sigue al nuevo primario {primary}"};
+  static constexpr Text because{"it still sees {former}", "aún ve a {former}"};
+  NodeId primary = kNobody;
+  NodeId former = kNobody;
+  static void fields(Fields<KeepsUpstream>& f) {
+    f("primary", &KeepsUpstream::primary, {"the new primary", "el nuevo primario"});
+    f("former", &KeepsUpstream::former, {"the primary that it watches", "el primario que vigila"});
+  }
+};
+
 struct Repmgr {
   static constexpr std::string_view name = "repmgr";
   static constexpr std::string_view settings_file = "repmgr.conf";
@@ -135,7 +189,8 @@ struct Repmgr {
 
   using Serves = List<admin::Reports, Port>;
   using Calls = List<admin::Port>;
-  using Marks = List<Misses, Finds, GivesUp, Promotes, StopsPrimary, Abstains>;
+  using Marks = List<Misses, Finds, GivesUp, Promotes, StopsPrimary, Abstains, IgnoresSighting, LeavesPrimary,
+                     KeepsUpstream>;
   enum class Timer : std::uint8_t { monitor, connect, promote };
   static constexpr std::string_view timer_names[] = {"monitor", "connect", "promote"};
 
@@ -172,6 +227,7 @@ struct Repmgr {
   void miss_primary(Ctx& ctx);
   /// Empty if this node wins the election.
   Objection objection(const Ctx& ctx) const;
+  void note_ignored_sighting(Ctx& ctx);
   void follow(Ctx& ctx, NodeId primary);
   void check_children(Ctx& ctx, const admin::Report& own);
   /// The daemons of the other replicas and of the witnesses.

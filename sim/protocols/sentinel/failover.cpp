@@ -49,11 +49,23 @@ void Sentinel::seek_agreement(Ctx& ctx) {
   } else if (failover_) {
     advance(ctx, *failover_);
   }
+  if (!is_agreed_) lacked_quorum_ = ctx.now();
   if (!suspects()) return;
   for (const NodeId peer : ctx.peers<Port>())
     if (peer != ctx.self() &&
         (stands || !peers_.contains(peer) || ctx.now() - peers_.at(peer).heard >= kPingPeriod))
       ctx.send(peer, IsDown{durable.primary, failover_ ? durable.current_epoch : 0});
+  note_delayed_election(ctx);
+}
+
+/// In a usual failover the voters wait too, but the winner names a new primary within seconds.
+void Sentinel::note_delayed_election(Ctx& ctx) {
+  if (failover_ || ctx.now() >= stands_from_ || ctx.now() - lacked_quorum_ <= kLongestElection ||
+      std::exchange(marked_wait_, stands_from_) > ctx.now())
+    return;
+  ctx.mark(DelaysElection{std::chrono::ceil<std::chrono::seconds>(stands_from_ - ctx.now())},
+           {.says = say(DelaysElection::because), .marks = {last_mark_}});
+  ctx.follow({});
 }
 
 void Sentinel::note_missed_quorum(Ctx& ctx, std::int64_t agreeing) {

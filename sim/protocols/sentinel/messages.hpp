@@ -158,6 +158,23 @@ struct SplitVote {
                                 "también se han presentado otros centinelas"};
 };
 
+/// Marked once for each wait that outlasts an election.
+struct DelaysElection {
+  static constexpr std::string_view name = "election-delayed";
+  static constexpr std::string_view spanish = "aplaza la elección";
+  static constexpr std::string_view withholds = "primary, node.master";
+  static constexpr std::string_view settings = "failover-timeout";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} begins no election for another {rest}",
+                             "{node} no inicia ninguna elección hasta dentro de {rest}"};
+  static constexpr Text because{"a sentinel waits twice failover-timeout after it has stood or voted",
+                                "tras presentarse o votar, un centinela espera el doble de failover-timeout"};
+  Duration rest{};
+  static void fields(Fields<DelaysElection>& f) {
+    f("rest", &DelaysElection::rest, {"the rest of the wait", "lo que queda de la espera"});
+  }
+};
+
 struct TiltEnds {
   static constexpr std::string_view name = "tilt-ends";
   static constexpr std::string_view spanish = "fin del tilt";

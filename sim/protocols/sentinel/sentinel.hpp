@@ -44,7 +44,7 @@ struct Sentinel {
   using Serves = List<admin::Reports, Port>;
   using Calls = List<admin::Port>;
   using Marks = List<SubjectivelyDown, UpAgain, ObjectivelyDown, TriesFailover, Promotes, Switches, Converts,
-                     SplitVote, Tilts, Abstains, QuorumMissed, TiltEnds>;
+                     SplitVote, Tilts, Abstains, QuorumMissed, TiltEnds, DelaysElection>;
   enum class Timer : std::uint8_t { tick };
   static constexpr std::string_view timer_names[] = {"tick"};
 
@@ -104,6 +104,7 @@ struct Sentinel {
   // The election and the promotion: failover.cpp.
   void seek_agreement(Ctx& ctx);
   void note_missed_quorum(Ctx& ctx, std::int64_t agreeing);
+  void note_delayed_election(Ctx& ctx);
   void vote_for(Ctx& ctx, NodeId candidate, std::uint32_t epoch);
   void advance(Ctx& ctx, Failover& failover);
   std::size_t own_votes(const Ctx& ctx, std::uint32_t epoch) const;
@@ -120,6 +121,8 @@ struct Sentinel {
   std::optional<Failover> failover_;
   bool is_agreed_ = false, has_judged_quorum_ = false, is_tilted_ = false;
   LocalTime next_tick_{}, next_hello_{}, acts_from_{}, stands_from_{};
+  /// The end of the last wait that DelaysElection has reported, and the last tick without a quorum.
+  LocalTime marked_wait_{}, lacked_quorum_{};
   MarkId last_mark_{};
 };
 

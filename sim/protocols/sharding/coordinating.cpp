@@ -48,6 +48,7 @@ void Sharding::begin_to_act(Ctx& ctx) {
   ctx.mark(Coordinates{static_cast<std::int64_t>(coordinator_->homes.size())},
            {.says = {}, .causes = {chosen_}});
   ctx.wrote(kRegions);
+  note_stopped_entities(ctx);
   for (const auto& [shard, region] : coordinator_->homes) host_shard(ctx, shard);
   place_remembered(ctx);
   work(ctx);

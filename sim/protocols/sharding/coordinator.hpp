@@ -96,6 +96,8 @@ struct Coordinator {
   std::set<Shard> unconfirmed;
   /// Since when a shard has been without entities, as far as this node knows.
   std::map<Shard, LocalTime> vacant;
+  /// The nodes that still need the mark LeavesStopped, each with its mark GivesUp.
+  std::vector<std::pair<NodeId, MarkId>> lost_regions;
   /// The mark that says why a shard moves, until it has a region again.
   std::map<Shard, MarkId> moved_by;
   /// So many regions as must be there have registered once.

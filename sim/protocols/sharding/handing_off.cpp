@@ -152,6 +152,15 @@ Because Sharding::loss_of(const UniqueAddress& region, EventId said) const {
   return {say(kRemoved)};
 }
 
+/// A new coordinator calls this only when it acts, so that the mark is not taken for the reason of its start.
+void Sharding::note_stopped_entities(Ctx& ctx) {
+  const MarkId before = ctx.last_mark();
+  for (const auto& [node, loss] : std::exchange(coordinator_->lost_regions, {})) {
+    ctx.mark(LeavesStopped{node}, {.says = say(LeavesStopped::because), .marks = {loss}});
+    ctx.follow(before);
+  }
+}
+
 void Sharding::region_gone(Ctx& ctx, const UniqueAddress& region, EventId said) {
   Coordinator& c = *coordinator_;
   for (auto& [shard, hand_off] : c.hand_offs) {
@@ -165,8 +174,11 @@ void Sharding::region_gone(Ctx& ctx, const UniqueAddress& region, EventId said) 
   const auto unreachable = unreachable_since_.find(region);
   const LocalTime since = unreachable == unreachable_since_.end() ? ctx.now() : unreachable->second;
   for (const Shard shard : row->shards) c.vacant.try_emplace(shard, since);
-  if (!row->shards.empty())
+  if (!row->shards.empty()) {
     ctx.mark(GivesUp{region.node, static_cast<std::int64_t>(row->shards.size())}, loss_of(region, said));
+    if (!remembers(ctx)) c.lost_regions.emplace_back(region.node, ctx.last_mark());
+    if (c.phase == Coordinator::Phase::acts) note_stopped_entities(ctx);
+  }
   insert(c.ending, region);
   change(ctx, {.kind = Change::Kind::region_went, .region = region});
 }

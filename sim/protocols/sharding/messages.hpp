@@ -183,6 +183,24 @@ struct GivesUp {
   }
 };
 
+/// Mark: the coordinator leaves the entities of a lost region stopped.
+struct LeavesStopped {
+  static constexpr std::string_view name = "entities-not-restarted";
+  static constexpr std::string_view spanish = "no rearranca";
+  static constexpr std::string_view withholds = "peers.entities, peers.shards";
+  static constexpr std::string_view settings = "remember-entities";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not restart the entities that ran on {region}",
+                             "{node} no vuelve a arrancar las entidades que había en {region}"};
+  static constexpr Text because{
+      "without remember-entities, an entity starts only at its next message",
+      "sin remember-entities, una entidad solo arranca al recibir su siguiente mensaje"};
+  NodeId region = kNobody;
+  static void fields(Fields<LeavesStopped>& f) {
+    f("region", &LeavesStopped::region, {"the lost region's node", "el nodo de la región perdida"});
+  }
+};
+
 /// Mark: a region has no room for more messages, and drops what comes.
 struct BufferFull {
   static constexpr std::string_view name = "buffer-full";

@@ -100,7 +100,7 @@ struct Sharding : Entities {
   using MayUse = List<Downing, Journaling, OrderlyStop>;
   static constexpr bool may_delay_exit = true;
   using Provides = List<Entities>;
-  using Marks = List<Coordinates, Moves, GivesUp, BufferFull, CountsOtherwise, Contradicts>;
+  using Marks = List<Coordinates, Moves, GivesUp, BufferFull, CountsOtherwise, Contradicts, LeavesStopped>;
   enum class Timer : std::uint8_t {
     retry,
     registration,
@@ -320,6 +320,7 @@ struct Sharding : Entities {
   void region_removed(Ctx& ctx, const UniqueAddress& region);
   void begin_margin(Ctx& ctx, const UniqueAddress& region);
   void region_gone(Ctx& ctx, const UniqueAddress& region, EventId said);
+  void note_stopped_entities(Ctx& ctx);
   Because loss_of(const UniqueAddress& region, EventId said) const;
   void rebalance_shards(Ctx& ctx);
   void begin_hand_offs(Ctx& ctx, const UniqueAddress& from, const std::vector<Shard>& shards,
