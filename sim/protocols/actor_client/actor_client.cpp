@@ -29,12 +29,14 @@ void ActorClient::Config::fields(Fields<Config>& f) {
      "tasa media de mensajes nuevos, enviados en instantes aleatorios"});
   f("messages", &Config::messages,
     {"total number of messages; 0: no limit", "número total de mensajes; 0: sin límite"});
-  f("delivery", &Config::delivery, {"the delivery guarantee", "la garantía de entrega"});
+  f("delivery", &Config::delivery, {"the delivery guarantee", "la garantía de entrega"})
+      .may_become("at-least-once");
   f("patience", &Config::patience,
     {"timeout for the answer to a message that is sent only once",
      "plazo de respuesta para un mensaje que se envía una sola vez"})
       .at_least(std::chrono::microseconds{1})
-      .awaits_answer();
+      .awaits_answer()
+      .may_raise();
   f.word("holds", &Config::holds, holds_words,
          {"how the client addresses the actors: by node and path (any actor at that path), by the first "
           "reference it got, or by a new reference after each timeout",

@@ -53,7 +53,8 @@ void ActorSystem::Config::fields(Fields<Config>& f) {
     {"threads of the default dispatcher: messages handled at a time",
      "hilos del dispatcher común: mensajes que se atienden a la vez"})
       .at_least(1)
-      .at_most(100'000);
+      .at_most(100'000)
+      .may_raise();
   f("throughput", &Config::throughput,
     {"messages that an actor may handle in a row while others wait for a thread",
      "mensajes seguidos que puede atender un actor mientras otros esperan un hilo"})

@@ -50,6 +50,7 @@ struct MailboxRoom {
 struct ThreadsShort {
   static constexpr std::string_view name = "threads-short";
   static constexpr std::string_view spanish = "faltan hilos";
+  static constexpr std::string_view settings = "threads";
   static constexpr Text says{"{node} has no free thread for the actors of {path}",
                              "{node} no tiene ningún hilo libre para los actores de {path}"};
   static constexpr Text because{"{threads} of {threads} {threads:thread is|threads are} busy",

@@ -39,14 +39,16 @@ struct AtLeastOnce {
     f("redeliver-interval", &AtLeastOnce::redeliver_interval,
       {"time after which an unconfirmed message is resent",
        "tiempo tras el que se reenvía un mensaje sin confirmar"})
-        .at_least(std::chrono::microseconds{2});
+        .at_least(std::chrono::microseconds{2})
+        .tunable();
     f("redelivery-burst-limit", &AtLeastOnce::redelivery_burst_limit,
       {"maximum number of messages resent at once", "máximo de mensajes que se reenvían de una vez"})
         .at_least(1);
     f("max-unconfirmed-messages", &AtLeastOnce::max_unconfirmed_messages,
       {"maximum number of unconfirmed messages; further messages are not accepted",
        "máximo de mensajes sin confirmar; no se admiten más"})
-        .at_least(1);
+        .at_least(1)
+        .may_raise();
   }
 };
 

@@ -42,7 +42,8 @@ struct Bounded {
     f("capacity", &Bounded::capacity,
       {"maximum number of waiting messages, not counting the one being handled",
        "máximo de mensajes en espera, sin contar el que se atiende"})
-        .at_least(1);
+        .at_least(1)
+        .may_raise();
     f.word("overflow", &Bounded::overflow, kOverflows,
            {"which message a full mailbox drops, and whether its sender is notified",
             "qué mensaje descarta un buzón lleno, y si se avisa a su emisor"});

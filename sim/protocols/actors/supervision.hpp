@@ -33,7 +33,8 @@ struct Restart {
     f("max-retries", &Restart::max_retries,
       {"maximum number of restarts; the next failure stops the actor; -1: no limit",
        "máximo de reinicios; el siguiente fallo detiene al actor; -1: sin límite"})
-        .at_least(-1);
+        .at_least(-1)
+        .may_raise();
     f("within", &Restart::within,
       {"time window in which restarts are counted; 0s: no limit",
        "ventana de tiempo en la que se cuentan los reinicios; 0s: sin límite"});
@@ -55,10 +56,12 @@ struct RestartWithBackoff : resilience::Backoff {
     f("max-restarts", &RestartWithBackoff::max_restarts,
       {"maximum number of restarts in a row; the next failure stops the actor; -1: no limit",
        "máximo de reinicios seguidos; el siguiente fallo detiene al actor; -1: sin límite"})
-        .at_least(-1);
+        .at_least(-1)
+        .may_raise();
     f("restart-stash-capacity", &RestartWithBackoff::stash_capacity,
       {"messages kept until the actor restarts; further messages become dead letters",
-       "mensajes que se guardan hasta que el actor se reinicia; los demás quedan como mensajes sin destinatario"});
+       "mensajes que se guardan hasta que el actor se reinicia; los demás quedan como mensajes sin destinatario"})
+        .may_raise();
   }
 };
 

@@ -23,6 +23,7 @@ namespace netsplit::autoscaling {
 struct Scales {
   static constexpr std::string_view name = "scales";
   static constexpr std::string_view spanish = "escala";
+  static constexpr std::string_view settings = "metric.average-utilization, metric.average-value";
   static constexpr Text says{"{node} scales from {from} to {to} {to:pod|pods}",
                              "{node} escala de {from} a {to} {to:pod|pods}"};
   std::uint32_t from = 0, to = 0;
@@ -52,6 +53,7 @@ struct AtMaxReplicas {
   static constexpr std::string_view name = "at-max-replicas";
   static constexpr std::string_view spanish = "en el máximo";
   static constexpr std::string_view withholds = "node.replicas, node.ready, node.ready-replicas";
+  static constexpr std::string_view settings = "max-replicas";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} adds no more pods", "{node} no añade más pods"};
   static constexpr Text because{"the load asks for {wanted}, and max-replicas is {most}",

@@ -17,13 +17,15 @@ constexpr Duration kShortest = std::chrono::microseconds{1};
 void CpuMetric::fields(Fields<CpuMetric>& f) {
   f("average-utilization", &CpuMetric::average_utilization,
     {"target CPU utilization of the pods", "objetivo de uso de CPU de los pods"})
-      .at_least(10'000'000'000);
+      .at_least(10'000'000'000)
+      .may_become("50%");
 }
 
 void RequestsMetric::fields(Fields<RequestsMetric>& f) {
   f("average-value", &RequestsMetric::average_value,
     {"target number of requests per pod", "objetivo de peticiones por pod"})
-      .at_least(1);
+      .at_least(1)
+      .may_lower();
 }
 
 std::vector<Mismatch> Autoscaler::mismatches(const Config& config, const Surroundings& around) {
@@ -50,12 +52,13 @@ void Autoscaler::Config::fields(Fields<Config>& f) {
      "nodos que pueden ejecutar uno de sus pods; por defecto, todos los que tienen un pod en su pila"})
       .sends_to(pods::Port::name);
   f("replicas", &Config::replicas,
-    {"pods already running at the start; 0: min-replicas", "pods ya en marcha al principio; 0: min-replicas"})
-      .given();
-  f("min-replicas", &Config::min_replicas, {"minimum number of pods", "mínimo de pods"}).at_least(1).given();
+    {"pods already running at the start; 0: min-replicas",
+     "pods ya en marcha al principio; 0: min-replicas"});
+  f("min-replicas", &Config::min_replicas, {"minimum number of pods", "mínimo de pods"}).at_least(1);
   f("max-replicas", &Config::max_replicas, {"maximum number of pods", "máximo de pods"})
       .at_least(1)
-      .required();
+      .required()
+      .may_raise();
   f("metric", &Config::metric,
     {"the metric to keep near its target, averaged over the pods",
      "la métrica que debe mantenerse cerca de su objetivo, promediada entre los pods"});
@@ -63,7 +66,8 @@ void Autoscaler::Config::fields(Fields<Config>& f) {
     {"no scaling while the metric is within this margin of its target",
      "no se escala mientras la métrica no se aleje de su objetivo más que este margen"});
   f("sync-period", &Config::sync_period, {"time between two decisions", "tiempo entre dos decisiones"})
-      .at_least(kShortest);
+      .at_least(kShortest)
+      .may_lower();
   f("metric-resolution", &Config::metric_resolution,
     {"time between two readings of the metric; each reading is the mean over that time",
      "tiempo entre dos lecturas de la métrica; cada lectura es la media de ese intervalo"})
@@ -73,18 +77,23 @@ void Autoscaler::Config::fields(Fields<Config>& f) {
      "tiempo desde su arranque durante el que un pod sin métrica cuenta como no listo"});
   f("scale-up-percent", &Config::scale_up_percent,
     {"maximum pods added per period, as a percentage of the previous number; 0: policy off",
-     "máximo de pods añadidos por periodo, en porcentaje de los que había; 0: política desactivada"});
+     "máximo de pods añadidos por periodo, en porcentaje de los que había; 0: política desactivada"})
+      .may_raise();
   f("scale-up-pods", &Config::scale_up_pods,
     {"the same limit as a number of pods; 0: policy off",
-     "el mismo límite, en número de pods; 0: política desactivada"});
+     "el mismo límite, en número de pods; 0: política desactivada"})
+      .may_raise();
   f("scale-up-period", &Config::scale_up_period, {"the period of those limits", "el periodo de esos límites"})
-      .at_least(kShortest);
+      .at_least(kShortest)
+      .may_lower();
   f("scale-up-stabilization-window", &Config::scale_up_stabilization_window,
     {"scaling up uses the lowest recommendation in this window",
-     "para añadir pods se usa la menor recomendación de esta ventana"});
+     "para añadir pods se usa la menor recomendación de esta ventana"})
+      .may_lower();
   f.word("scale-up-select-policy", &Config::scale_up_select_policy, kSelectPolicies,
          {"max: the policy that allows more; min: the one that allows less; disabled: never more pods",
-          "max: la política que más permite; min: la que menos; disabled: nunca más pods"});
+          "max: la política que más permite; min: la que menos; disabled: nunca más pods"})
+      .may_become("max");
   f("scale-down-percent", &Config::scale_down_percent,
     {"maximum pods removed per period, as a percentage of the previous number; 0: policy off",
      "máximo de pods retirados por periodo, en porcentaje de los que había; 0: política desactivada"});
@@ -96,7 +105,8 @@ void Autoscaler::Config::fields(Fields<Config>& f) {
       .at_least(kShortest);
   f("scale-down-stabilization-window", &Config::scale_down_stabilization_window,
     {"scaling down uses the highest recommendation in this window",
-     "para quitar pods se usa la mayor recomendación de esta ventana"});
+     "para quitar pods se usa la mayor recomendación de esta ventana"})
+      .may_raise();
   f.word("scale-down-select-policy", &Config::scale_down_select_policy, kSelectPolicies,
          {"max: the policy that allows more; min: the one that allows less; disabled: never fewer pods",
           "max: la política que más permite; min: la que menos; disabled: nunca menos pods"});

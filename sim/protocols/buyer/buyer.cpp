@@ -26,7 +26,8 @@ void Buyer::Config::fields(Fields<Config>& f) {
   f("patience", &Config::patience, {"how long it waits for an answer", "cuánto espera una respuesta"})
       .at_least(std::chrono::microseconds{1})
       .at_most(std::chrono::hours{1})
-      .awaits_answer();
+      .awaits_answer()
+      .may_raise();
 }
 
 void Buyer::on_start(Ctx& ctx) { arm_next(ctx); }

@@ -17,12 +17,13 @@ constexpr Text kLockTimeoutHelp{"a statement fails after waiting this long for a
 void WithVersions::fields(Fields<WithVersions>& f) {
   f("deadlock-timeout", &WithVersions::deadlock_timeout,
     {"a statement looks for a deadlock after waiting this long",
-     "una sentencia busca un interbloqueo tras esperar este tiempo"});
-  f("lock-timeout", &WithVersions::lock_timeout, kLockTimeoutHelp);
+     "una sentencia busca un interbloqueo tras esperar este tiempo"})
+      .may_lower();
+  f("lock-timeout", &WithVersions::lock_timeout, kLockTimeoutHelp).tunable().may_become("1s");
 }
 
 void WithLocks::fields(Fields<WithLocks>& f) {
-  f("lock-timeout", &WithLocks::lock_timeout, kLockTimeoutHelp);
+  f("lock-timeout", &WithLocks::lock_timeout, kLockTimeoutHelp).tunable().may_become("1s");
 }
 
 void Database::Config::fields(Fields<Config>& f) {
@@ -33,11 +34,13 @@ void Database::Config::fields(Fields<Config>& f) {
   f("concurrency", &Config::concurrency,
     {"how concurrent transactions are kept apart", "cómo se aíslan las transacciones concurrentes"});
   f.word("isolation", &Config::isolation, kIsolationLevels,
-         {"the isolation level of all transactions", "el nivel de aislamiento de todas las transacciones"});
+         {"the isolation level of all transactions", "el nivel de aislamiento de todas las transacciones"})
+      .may_become("serializable");
   f("max-connections", &Config::max_connections,
     {"further connections are refused", "las conexiones que superan este número se rechazan"})
       .at_least(1)
-      .at_most(100'000);
+      .at_most(100'000)
+      .may_raise();
   f("query", &Config::query,
     {"processor time for a statement, on one core", "tiempo de procesador por sentencia, en un núcleo"})
       .synonyms("service-time, query-time");
@@ -45,22 +48,27 @@ void Database::Config::fields(Fields<Config>& f) {
     {"time that the disk needs to store a commit", "tiempo que tarda el disco en guardar una transacción"});
   f("group-commit", &Config::group_commit,
     {"commits that wait for the disk share one flush",
-     "las transacciones que esperan al disco comparten una misma escritura"});
+     "las transacciones que esperan al disco comparten una misma escritura"})
+      .may_become("true");
   f("idle-timeout", &Config::idle_timeout,
     {"rolls back a transaction that sends no statement for this long; 0s: never",
-     "anula una transacción que pasa este tiempo sin enviar sentencias; 0s: nunca"});
+     "anula una transacción que pasa este tiempo sin enviar sentencias; 0s: nunca"})
+      .tunable()
+      .may_become("5s");
   f("checkpoint-interval", &Config::checkpoint_interval,
     {"time between checkpoints; recovery replays the commits since the last one",
      "tiempo entre puntos de control; la recuperación repite las transacciones posteriores al último"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .may_lower();
   f("replay", &Config::replay,
     {"time that recovery needs for each commit", "tiempo que necesita la recuperación por transacción"})
-      .at_most(std::chrono::seconds{1})
-      .given();
+      .at_most(std::chrono::seconds{1});
   f("tcp-keepalives-idle", &Config::tcp_keepalives_idle,
     {"silence after which the database tests a connection, and so finds a client whose host has crashed",
      "silencio tras el que la base de datos comprueba una conexión, y así descubre a un cliente cuya máquina ha caído"})
-      .at_least(std::chrono::seconds{1});
+      .at_least(std::chrono::seconds{1})
+      .may_lower()
+      .may_become("60s");
 }
 
 void Database::observe(Observed<Database>& o) {

@@ -13,6 +13,7 @@ inline constexpr Text kClientHelp{"the client of the transaction", "el cliente d
 struct LostUpdate {
   static constexpr std::string_view name = "lost-update";
   static constexpr std::string_view spanish = "cambio perdido";
+  static constexpr std::string_view settings = "isolation";
   static constexpr Text says{"{node} loses an update of {table}",
                              "{node} pierde una actualización de {table}"};
   static constexpr Text because{"{client} wrote a value that it had computed from an old one",
@@ -30,6 +31,7 @@ struct LostUpdate {
 struct Deadlock {
   static constexpr std::string_view name = "deadlock";
   static constexpr std::string_view spanish = "interbloqueo";
+  static constexpr std::string_view settings = "concurrency.deadlock-timeout";
   static constexpr Text says{"{node} rolls back a transaction of {client}",
                              "{node} anula una transacción de {client}"};
   static constexpr Text because{"transactions wait for each other's locks",
@@ -59,6 +61,7 @@ struct Recovering {
   static constexpr std::string_view name = "recovering";
   static constexpr std::string_view spanish = "recuperación";
   static constexpr std::string_view withholds = "node.replies";
+  static constexpr std::string_view settings = "checkpoint-interval";
   static constexpr Text says{"{node} recovers its data and refuses queries",
                              "{node} recupera sus datos y rechaza las consultas"};
   static constexpr Text because{

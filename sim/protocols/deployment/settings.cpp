@@ -38,7 +38,8 @@ void RollingUpdate::fields(Fields<RollingUpdate>& f) {
       .count_or_share();
   f("max-unavailable", &RollingUpdate::max_unavailable,
     {"pods that may be missing from replicas", "pods que pueden faltar respecto a replicas"})
-      .count_or_share();
+      .count_or_share()
+      .may_become("0");
 }
 
 void StatefulSet::fields(Fields<StatefulSet>& f) {
@@ -50,8 +51,7 @@ void StatefulSet::fields(Fields<StatefulSet>& f) {
 
 void ControllerSettings::fields(Fields<ControllerSettings>& f) {
   f("replicas", &ControllerSettings::replicas, {"pods that should run", "pods que debe haber en marcha"})
-      .at_most(1000)
-      .given();
+      .at_most(1000);
   f("pods", &ControllerSettings::pods,
     {"nodes that can run one of its pods; default: all nodes with a pod in their stack",
      "nodos que pueden ejecutar uno de sus pods; por defecto, todos los que tienen un pod en su pila"})
@@ -61,7 +61,9 @@ void ControllerSettings::fields(Fields<ControllerSettings>& f) {
   f("min-ready", &ControllerSettings::min_ready,
     {"time that a pod must be ready before it counts as available",
      "tiempo que debe llevar listo un pod para contar como disponible"})
-      .synonyms("min-ready-seconds");
+      .synonyms("min-ready-seconds")
+      .may_raise()
+      .may_become("10s");
   f("progress-deadline", &ControllerSettings::progress_deadline,
     {"time without progress after which a rollout is reported as stalled",
      "tiempo sin avances tras el que se informa de que un despliegue está atascado"});
@@ -71,15 +73,14 @@ void ControllerSettings::fields(Fields<ControllerSettings>& f) {
   f("toleration", &ControllerSettings::toleration,
     {"further time after which these pods are evicted",
      "tiempo adicional tras el que se desalojan esos pods"})
-      .synonyms("toleration-seconds");
+      .synonyms("toleration-seconds")
+      .may_lower();
   f("endpoints-lag", &ControllerSettings::endpoints_lag,
     {"time until balancers learn that a pod is ready or gone",
-     "tiempo hasta que los balanceadores saben que un pod está listo o ya no está"})
-      .given();
+     "tiempo hasta que los balanceadores saben que un pod está listo o ya no está"});
   f("new-addresses", &ControllerSettings::new_addresses,
     {"a new pod prefers a node that has had no pod, so its address is new",
-     "un pod nuevo prefiere un nodo que no haya tenido ninguno, así que su dirección es nueva"})
-      .given();
+     "un pod nuevo prefiere un nodo que no haya tenido ninguno, así que su dirección es nueva"});
 }
 
 void Rollout::fields(Fields<Rollout>& f) {

@@ -111,6 +111,7 @@ struct HostLost {
 struct Evicted {
   static constexpr std::string_view name = "evicted";
   static constexpr std::string_view spanish = "pod desalojado";
+  static constexpr std::string_view settings = "toleration";
   static constexpr Text says{"{node} evicts the pod on {pod}", "{node} desaloja el pod de {pod}"};
   NodeId pod;
   static void fields(Fields<Evicted>& f);

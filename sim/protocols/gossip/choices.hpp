@@ -43,7 +43,8 @@ struct LosesByCounter {
   static void fields(Fields<LosesByCounter>& f) {
     f("k", &LosesByCounter::k, {"number of unnecessary contacts", "número de contactos innecesarios"})
         .at_least(1)
-        .at_most(60'000);
+        .at_most(60'000)
+        .may_raise();
     f("resets", &LosesByCounter::resets,
       {"whether a useful contact resets the count", "si un contacto útil pone la cuenta a cero"});
   }
@@ -55,7 +56,8 @@ struct LosesByCoin {
   std::uint32_t k = 4;
   static void fields(Fields<LosesByCoin>& f) {
     f("k", &LosesByCoin::k, {"the probability of stopping is 1/k", "la probabilidad de parar es 1/k"})
-        .at_least(1);
+        .at_least(1)
+        .may_raise();
   }
 };
 struct NeverLoses {

@@ -26,19 +26,23 @@ void Gossiper::Config::fields(Fields<Config>& f) {
   f.word("style", &Config::style, styles,
          {"rumors: nodes spread news while it is new; anti-entropy: two nodes compare all their news",
           "rumors: los nodos difunden una noticia mientras es nueva; anti-entropy: dos nodos comparan "
-          "todas sus noticias"});
+          "todas sus noticias"})
+      .may_become("anti-entropy");
   f.word("way", &Config::way, ways,
          {"the calling node sends news (push), fetches news (pull), or does both",
           "el nodo que llama envía noticias (push), las pide (pull) o hace las dos cosas"})
-      .compared();
+      .compared()
+      .may_become("push-pull");
   f("period", &Config::period, {"time between two rounds of a node", "tiempo entre dos rondas de un nodo"})
       .synonyms("interval, every")
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .may_lower();
   f("fanout", &Config::fanout,
     {"how many different partners a node calls in each round",
      "a cuántos interlocutores distintos llama un nodo en cada ronda"})
       .at_least(1)
-      .at_most(100);
+      .at_most(100)
+      .may_raise();
   f.word("phase", &Config::phase, phases,
          {"when rounds begin: on all nodes together, or at a different phase on each node",
           "cuándo empiezan las rondas: a la vez en todos los nodos, o con una fase distinta en cada uno"});

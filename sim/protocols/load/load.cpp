@@ -31,7 +31,8 @@ void Load::Config::fields(Fields<Config>& f) {
   f("patience", &Config::patience,
     {"timeout for each attempt; 0s: no limit", "plazo de cada intento; 0s: sin límite"})
       .synonyms("timeout, deadline")
-      .awaits_answer();
+      .awaits_answer()
+      .tunable();
   f("history", &Config::history,
     {"records the history of operations; without it, runs of many millions of requests need less memory",
      "registra el historial de operaciones; sin él, las ejecuciones de muchos millones de peticiones "
@@ -39,9 +40,11 @@ void Load::Config::fields(Fields<Config>& f) {
   f("retry", &Config::retry,
     {"whether refused, failed and timed-out requests are retried",
      "si se reintentan las peticiones rechazadas, fallidas o sin respuesta a tiempo"})
-      .synonyms("retries");
+      .synonyms("retries")
+      .may_become("off,retry");
   f("retry-budget", &Config::retry_budget,
-    {"limit on retries across all requests", "límite de reintentos para el conjunto de las peticiones"});
+    {"limit on retries across all requests", "límite de reintentos para el conjunto de las peticiones"})
+      .may_become("budget");
   constexpr std::int64_t kMostKeys = 1'000'000'000;
   f("operation", &Config::operation,
     {"the operation of a service that each request asks for; default: its first one",

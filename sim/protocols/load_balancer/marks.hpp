@@ -13,6 +13,7 @@ namespace netsplit::balancing {
 struct TakeOut {
   static constexpr std::string_view name = "take-out";
   static constexpr std::string_view spanish = "retira";
+  static constexpr std::string_view settings = "health.fall, health.timeout";
   static constexpr Text says{"{node} takes {target} out of rotation", "{node} retira del reparto a {target}"};
   static constexpr Text because{"{checks} {checks:health check|health checks in a row} failed",
                                 "{checks} {checks:comprobación salió|comprobaciones seguidas salieron} mal"};
@@ -29,6 +30,7 @@ struct PutBack {
   static constexpr std::string_view name = "put-back";
   static constexpr std::string_view spanish = "devuelve";
   static constexpr std::string_view ends = "take-out";
+  static constexpr std::string_view settings = "health.rise";
   static constexpr Text says{"{node} puts {target} back into rotation",
                              "{node} devuelve al reparto a {target}"};
   static constexpr Text because{"{checks} {checks:health check|health checks in a row} succeeded",
@@ -45,6 +47,7 @@ struct PutBack {
 struct TakeIn {
   static constexpr std::string_view name = "take-in";
   static constexpr std::string_view spanish = "incorpora";
+  static constexpr std::string_view settings = "health.rise";
   static constexpr Text says{"{node} adds {target} to the rotation",
                              "{node} incorpora a {target} al reparto"};
   static constexpr Text because = PutBack::because;
@@ -60,6 +63,7 @@ struct TakeIn {
 struct NoTarget {
   static constexpr std::string_view name = "no-target";
   static constexpr std::string_view spanish = "sin servidor";
+  static constexpr std::string_view settings = "healthy-panic-threshold";
   static constexpr Text says{"{node} begins to refuse requests", "{node} empieza a rechazar peticiones"};
   static constexpr Text because{"no target is marked as healthy", "ningún destino figura como sano"};
 };
@@ -69,6 +73,7 @@ struct NoTarget {
 struct Panics {
   static constexpr std::string_view name = "panics";
   static constexpr std::string_view spanish = "modo de pánico";
+  static constexpr std::string_view settings = "healthy-panic-threshold";
   static constexpr Text says{"{node} ignores the health of its targets",
                              "{node} deja de tener en cuenta la salud de sus destinos"};
   static constexpr Text because{
@@ -88,6 +93,7 @@ struct Panics {
 struct Sinkhole {
   static constexpr std::string_view name = "sinkhole";
   static constexpr std::string_view spanish = "sumidero";
+  static constexpr std::string_view settings = "error-penalty, policy";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} sends {requests} of {of} requests to {target}",
                              "{node} envía {requests} de {of} peticiones a {target}"};

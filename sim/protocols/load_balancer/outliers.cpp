@@ -14,21 +14,25 @@ void ConsecutiveErrors::fields(Fields<ConsecutiveErrors>& f) {
   f("errors", &ConsecutiveErrors::errors,
     {"requests in a row that fail, are refused or get no answer",
      "peticiones seguidas que fallan, se rechazan o quedan sin respuesta"})
-      .at_least(1);
+      .at_least(1)
+      .tunable();
   f("interval", &ConsecutiveErrors::interval,
     {"time between two checks for expired ejections",
      "tiempo entre dos revisiones de las expulsiones vencidas"})
       .at_least(std::chrono::microseconds{1});
   f("base-ejection-time", &ConsecutiveErrors::base_ejection_time,
     {"duration of a target's first ejection; the nth lasts n times as long",
-     "duración de la primera expulsión de un destino; la enésima dura n veces lo que la primera"});
+     "duración de la primera expulsión de un destino; la enésima dura n veces lo que la primera"})
+      .tunable();
   f("max-ejection-time", &ConsecutiveErrors::max_ejection_time,
     {"maximum duration of an ejection", "duración máxima de una expulsión"});
   f("max-ejection-percent", &ConsecutiveErrors::max_ejection_percent,
-    {"largest share of the targets that may be out", "porcentaje máximo de destinos que pueden estar fuera"});
+    {"largest share of the targets that may be out", "porcentaje máximo de destinos que pueden estar fuera"})
+      .may_become("50%");
   f("always-eject-one-host", &ConsecutiveErrors::always_eject_one_host,
     {"one target may be ejected even if that exceeds max-ejection-percent",
-     "se puede expulsar un destino aunque eso supere max-ejection-percent"});
+     "se puede expulsar un destino aunque eso supere max-ejection-percent"})
+      .may_become("true");
 }
 
 bool ConsecutiveErrors::allows_ejection(std::ptrdiff_t out, std::size_t targets) const {

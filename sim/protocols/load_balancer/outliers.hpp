@@ -45,6 +45,7 @@ struct Ejection {
 struct Ejects {
   static constexpr std::string_view name = "ejects";
   static constexpr std::string_view spanish = "expulsa";
+  static constexpr std::string_view settings = "outlier-detection.errors";
   static constexpr Text says{"{node} ejects {target}", "{node} expulsa del reparto a {target}"};
   static constexpr Text because{
       "{errors} {errors:request|requests in a row} failed there",
@@ -62,6 +63,7 @@ struct EjectionEnds {
   static constexpr std::string_view name = "ejection-ends";
   static constexpr std::string_view spanish = "fin de expulsión";
   static constexpr std::string_view ends = "ejects";
+  static constexpr std::string_view settings = "outlier-detection.base-ejection-time";
   static constexpr Text says{"{node} tries {target} again", "{node} vuelve a probar con {target}"};
   static constexpr Text because{"the target has been ejected for {time}",
                                 "el destino llevaba {time} expulsado"};

@@ -56,7 +56,8 @@ struct ReportedLoad {
     f("period", &ReportedLoad::period,
       {"time between two reports; the balancer's data can be that old",
        "tiempo entre dos informes; los datos del balanceador pueden tener esa antigüedad"})
-        .at_least(std::chrono::microseconds{1});
+        .at_least(std::chrono::microseconds{1})
+        .may_lower();
   }
 };
 using Policy = std::variant<RoundRobin, Random, LeastConnections, PowerOfD, ReportedLoad>;

@@ -12,27 +12,33 @@ constexpr std::string_view kCheckKinds[] = {"shallow", "deep"};
 void Checks::fields(Fields<Checks>& f) {
   f("interval", &Checks::interval,
     {"time between two checks of a target", "tiempo entre dos comprobaciones de un destino"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .may_lower();
   f("timeout", &Checks::timeout,
     {"time after which an unanswered check fails", "tiempo tras el que falla una comprobación sin respuesta"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .tunable();
   f("rise", &Checks::rise,
     {"successful checks in a row that put a target back into rotation",
      "comprobaciones correctas seguidas que devuelven un destino al reparto"})
-      .at_least(1);
+      .at_least(1)
+      .tunable();
   f("fall", &Checks::fall,
     {"failed checks in a row that take a target out of rotation",
      "comprobaciones fallidas seguidas que retiran un destino del reparto"})
-      .at_least(1);
+      .at_least(1)
+      .tunable();
   f.word("kind", &Checks::kind, kCheckKinds,
          {"shallow: the process answers; deep: the check follows the same path as a request",
-          "shallow: responde el proceso; deep: la comprobación sigue el mismo camino que una petición"});
+          "shallow: responde el proceso; deep: la comprobación sigue el mismo camino que una petición"})
+      .may_become("shallow,deep");
   f("operation", &Checks::operation,
     {"the operation of a service that each check runs, with its calls and queries; it replaces kind",
      "la operación de un servicio que ejecuta cada comprobación, con sus llamadas y consultas; sustituye a kind"});
   f("check-first", &Checks::check_first,
     {"a new target gets no requests until it has passed a check; use it for servers that join later",
-     "un destino nuevo no recibe peticiones hasta que supera una comprobación; sirve para servidores que entran más tarde"});
+     "un destino nuevo no recibe peticiones hasta que supera una comprobación; sirve para servidores que entran más tarde"})
+      .may_become("true");
 }
 
 std::vector<Mismatch> LoadBalancer::mismatches(const Config& config, const Surroundings& around) {
@@ -70,32 +76,43 @@ void LoadBalancer::Config::fields(Fields<Config>& f) {
       .forwards_to(serving::Port::name);
   f("policy", &Config::policy, {"how a target is chosen", "cómo se elige un destino"})
       .synonyms("algorithm, strategy")
-      .compared();
+      .compared()
+      .may_become("least-connections,round-robin");
   f("health", &Config::health,
     {"how the balancer detects which targets are healthy",
      "cómo detecta el balanceador qué destinos están sanos"})
-      .synonyms("health-check, health-checks");
+      .synonyms("health-check, health-checks")
+      .may_become("checks");
   f("timeout", &Config::timeout,
     {"how long a target may take to answer; 0s: no limit",
      "cuánto puede tardar un destino en responder; 0s: sin límite"})
-      .awaits_answer();
+      .awaits_answer()
+      .tunable();
   f("retries", &Config::retries,
     {"how many more targets are tried when a request is refused or not answered",
-     "a cuántos destinos más se envía una petición rechazada o sin respuesta"});
+     "a cuántos destinos más se envía una petición rechazada o sin respuesta"})
+      .tunable()
+      .may_become("1");
   f("retry-budget", &Config::retry_budget,
-    {"limit on retries across all requests", "límite de reintentos para el conjunto de las peticiones"});
+    {"limit on retries across all requests", "límite de reintentos para el conjunto de las peticiones"})
+      .may_become("budget");
   f("error-penalty", &Config::error_penalty,
     {"how long an error counts as an active request, so that a target that fails fast does not look idle",
      "cuánto tiempo cuenta un error como petición en curso, para que un destino que falla rápido no "
-     "parezca libre"});
+     "parezca libre"})
+      .may_raise()
+      .may_become("1s");
   f("healthy-panic-threshold", &Config::healthy_panic_threshold,
     {"if the share of healthy targets is below this, all targets get requests, healthy or not; 0%: never",
-     "si el porcentaje de destinos sanos es menor que este, todos reciben peticiones, sanos o no; 0%: nunca"});
+     "si el porcentaje de destinos sanos es menor que este, todos reciben peticiones, sanos o no; 0%: nunca"})
+      .may_become("50%");
   f("sticky", &Config::sticky,
     {"a cookie sends each browser to its previous target, while that target is in rotation",
-     "una cookie envía cada navegador a su destino anterior, mientras este siga en el reparto"});
+     "una cookie envía cada navegador a su destino anterior, mientras este siga en el reparto"})
+      .may_become("true");
   f("outlier-detection", &Config::outlier_detection,
-    {"whether errors take a target out of rotation", "si los errores retiran un destino del reparto"});
+    {"whether errors take a target out of rotation", "si los errores retiran un destino del reparto"})
+      .may_become("consecutive-5xx");
   f.word("transport", &Config::transport, serving::kCarriers, serving::kCarrierHelp);
 }
 

@@ -75,31 +75,34 @@ void OrderClient::Config::fields(Fields<Config>& f) {
          {"when orders start: at random times or at regular intervals",
           "cuándo empiezan los pedidos: en instantes aleatorios o a intervalos regulares"});
   f("orders", &Config::orders,
-    {"total number of orders; 0: no limit", "número total de pedidos; 0: sin límite"})
-      .given();
+    {"total number of orders; 0: no limit", "número total de pedidos; 0: sin límite"});
   f("price", &Config::price, {"the price of an order", "el precio de un pedido"})
       .at_least(0)
       .at_most(kHighestPrice);
   f("items", &Config::items,
     {"items looked up before each order", "artículos que consulta antes de cada pedido"})
-      .at_most(10'000)
-      .given();
+      .at_most(10'000);
   f("batch", &Config::batch,
     {"looks up all items at once, not one after the other",
-     "consulta todos los artículos a la vez, no uno tras otro"});
+     "consulta todos los artículos a la vez, no uno tras otro"})
+      .may_become("true");
   f("timeout", &Config::timeout, {"timeout for an attempt", "plazo de un intento"})
       .at_least(std::chrono::microseconds{1})
-      .at_most(kLongestPatience);
-  f("timeouts", &Config::timeouts, {"how timeouts are calculated", "cómo se calculan los plazos"});
+      .at_most(kLongestPatience)
+      .tunable();
+  f("timeouts", &Config::timeouts, {"how timeouts are calculated", "cómo se calculan los plazos"})
+      .may_become("rfc-6298");
   f("back-off", &Config::back_off,
     {"factor by which the timeout grows with each retry, up to 1h",
      "factor por el que se multiplica el plazo en cada reintento, hasta 1h"})
       .at_least(1)
-      .at_most(100);
+      .at_most(100)
+      .may_raise();
   f("tries", &Config::tries,
     {"total number of attempts; 1: no retries", "número total de intentos; 1: sin reintentos"})
       .at_least(1)
-      .at_most(1000);
+      .at_most(1000)
+      .may_raise();
   f("look-up-size", &Config::look_up_size, {"bytes of a look-up", "bytes de una consulta"})
       .at_least(1)
       .at_most(4'000'000'000);

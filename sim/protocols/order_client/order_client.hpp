@@ -29,6 +29,7 @@ struct Buy {
 struct GaveUp {
   static constexpr std::string_view name = "gave-up";
   static constexpr std::string_view spanish = "se rinde";
+  static constexpr std::string_view settings = "tries, timeout";
   static constexpr Text says{"{node} gives up on order {order}", "{node} da por perdido el pedido {order}"};
   static constexpr Text because{"{shop} did not answer {tries} {tries:request|requests}",
                                 "{shop} no respondió ({tries} {tries:intento|intentos})"};
@@ -56,6 +57,7 @@ struct Misbilled {
 struct Hasty {
   static constexpr std::string_view name = "hasty";
   static constexpr std::string_view spanish = "impaciente";
+  static constexpr std::string_view settings = "timeout, timeouts";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} times out before the answers arrive",
                              "{node} deja de esperar antes de que lleguen las respuestas"};
@@ -70,6 +72,7 @@ struct Hasty {
 struct SlowPage {
   static constexpr std::string_view name = "slow-page";
   static constexpr std::string_view spanish = "página lenta";
+  static constexpr std::string_view settings = "batch";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} completes a page after {took}",
                              "{node} completa una página tras {took}"};

@@ -40,7 +40,8 @@ void Orders::On::fields(Fields<On>& f) {
 void Orders::Config::fields(Fields<Config>& f) {
   f("idempotent", &Config::idempotent,
     {"an order that is in the ledger is answered again, not charged again",
-     "un pedido que ya está en el libro se vuelve a responder, pero no a cobrar"});
+     "un pedido que ya está en el libro se vuelve a responder, pero no a cobrar"})
+      .may_become("true");
   f("item-size", &Config::item_size,
     {"bytes per item in a catalogue answer", "bytes por artículo en una respuesta del catálogo"})
       .at_most(kLargestAnswer);
@@ -49,7 +50,8 @@ void Orders::Config::fields(Fields<Config>& f) {
      "bytes de un recibo, y de una respuesta sin contar sus artículos"})
       .at_least(1)
       .at_most(1'000'000);
-  f("compress", &Config::compress, {"whether items are compressed", "si comprime los artículos"});
+  f("compress", &Config::compress, {"whether items are compressed", "si comprime los artículos"})
+      .may_become("on");
 }
 
 void Orders::on_message(Context<Orders>& ctx, NodeId from, const ordering::LookUp& question) {

@@ -19,6 +19,7 @@ namespace netsplit {
 struct DoubleCharge {
   static constexpr std::string_view name = "double-charge";
   static constexpr std::string_view spanish = "doble cobro";
+  static constexpr std::string_view settings = "idempotent";
   static constexpr Text says{"{node} charges {customer} again for order {order}",
                              "{node} vuelve a cobrar a {customer} el pedido {order}"};
   static constexpr Text because{"the order arrived again: this is charge number {times} of {amount}",

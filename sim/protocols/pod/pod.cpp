@@ -34,26 +34,30 @@ constexpr Text kRequestsCut{
 void Pod::Config::fields(Fields<Config>& f) {
   f("start-up", &Config::start_up,
     {"time that the process needs to start; probes fail meanwhile",
-     "tiempo que tarda en arrancar el proceso; mientras tanto, las comprobaciones fallan"})
-      .given();
+     "tiempo que tarda en arrancar el proceso; mientras tanto, las comprobaciones fallan"});
   f("termination-grace-period", &Config::termination_grace_period,
-    {"time from the deletion of a pod until SIGKILL", "tiempo desde que se elimina un pod hasta SIGKILL"});
+    {"time from the deletion of a pod until SIGKILL", "tiempo desde que se elimina un pod hasta SIGKILL"})
+      .may_raise();
   f("liveness-probe", &Config::liveness_probe,
     {"a container that fails this probe is restarted",
-     "el contenedor que no supera esta comprobación se reinicia"});
+     "el contenedor que no supera esta comprobación se reinicia"})
+      .may_become("http-get");
   f("readiness-probe", &Config::readiness_probe,
     {"a container that fails this probe gets no requests",
-     "el contenedor que no supera esta comprobación no recibe peticiones"});
+     "el contenedor que no supera esta comprobación no recibe peticiones"})
+      .may_become("http-get");
   f("startup-probe", &Config::startup_probe,
     {"the other probes wait until this one succeeds; a container that fails it is restarted",
-     "las demás comprobaciones esperan a que esta vaya bien; el contenedor que no la supera se reinicia"});
+     "las demás comprobaciones esperan a que esta vaya bien; el contenedor que no la supera se reinicia"})
+      .may_become("http-get");
   f("image-pull", &Config::image_pull,
     {"time from the order to create the pod until its container starts",
-     "tiempo desde la orden de crear el pod hasta que arranca su contenedor"})
-      .given();
+     "tiempo desde la orden de crear el pod hasta que arranca su contenedor"});
   f("pre-stop", &Config::pre_stop,
     {"time that the preStop hook waits before SIGTERM; a part of the grace period",
-     "tiempo que espera el preStop antes de SIGTERM; forma parte del periodo de gracia"});
+     "tiempo que espera el preStop antes de SIGTERM; forma parte del periodo de gracia"})
+      .may_raise()
+      .may_become("5s");
 }
 
 void Pod::on_start(Ctx& ctx) {

@@ -32,6 +32,7 @@ struct PodReady {
 struct PodKilled {
   static constexpr std::string_view name = "pod-killed";
   static constexpr std::string_view spanish = "pod cortado";
+  static constexpr std::string_view settings = "termination-grace-period";
   static constexpr Text says{"{node} kills the process of the pod", "{node} mata el proceso del pod"};
   static constexpr Text because{"termination-grace-period is over", "se acabó termination-grace-period"};
   std::uint32_t requests = 0;
@@ -44,6 +45,7 @@ struct PodKilled {
 struct PodUnready {
   static constexpr std::string_view name = "pod-unready";
   static constexpr std::string_view spanish = "pod no listo";
+  static constexpr std::string_view settings = "readiness-probe.failure-threshold, readiness-probe.timeout";
   static constexpr Text says{"{node} no longer has a ready pod", "{node} ya no tiene el pod listo"};
   static constexpr Text because{"its readiness probe has failed {probes} {probes:time|times in a row}",
                                 "su readiness-probe ha fallado {probes} {probes:vez|veces seguidas}"};
@@ -57,6 +59,8 @@ struct PodUnready {
 struct PodRestarts {
   static constexpr std::string_view name = "pod-restarts";
   static constexpr std::string_view spanish = "reinicia el pod";
+  static constexpr std::string_view settings =
+      "liveness-probe.failure-threshold, liveness-probe.timeout, startup-probe.failure-threshold";
   static constexpr Text says{"{node} restarts the pod", "{node} reinicia el pod"};
   static constexpr Text because{"its liveness probe has failed {probes} {probes:time|times in a row}",
                                 "su liveness-probe ha fallado {probes} {probes:vez|veces seguidas}"};

@@ -26,13 +26,17 @@ void mark_failed_probes(Context<Pod>& ctx, const auto& mark, const HttpGetProbe&
 void HttpGetProbe::fields(Fields<HttpGetProbe>& f) {
   f("initial-delay", &HttpGetProbe::initial_delay,
     {"time after the container's start in which probes are skipped",
-     "tiempo sin comprobaciones tras el arranque del contenedor"});
+     "tiempo sin comprobaciones tras el arranque del contenedor"})
+      .may_raise()
+      .may_become("30s");
   f("period", &HttpGetProbe::period, {"time between two probes", "tiempo entre dos comprobaciones"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .tunable();
   f("timeout", &HttpGetProbe::timeout,
     {"a probe fails if it gets no answer within this time",
      "una comprobación falla si no recibe respuesta en este tiempo"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .may_raise();
   f("success-threshold", &HttpGetProbe::success_threshold,
     {"consecutive successes after which the container is healthy again",
      "éxitos seguidos tras los que el contenedor vuelve a considerarse sano"})
@@ -40,7 +44,8 @@ void HttpGetProbe::fields(Fields<HttpGetProbe>& f) {
   f("failure-threshold", &HttpGetProbe::failure_threshold,
     {"consecutive failures after which the container is unhealthy",
      "fallos seguidos tras los que el contenedor deja de considerarse sano"})
-      .at_least(1);
+      .at_least(1)
+      .may_raise();
   f("operation", &HttpGetProbe::operation,
     {"the operation of a service that each probe runs, with its calls and queries",
      "la operación de un servicio que ejecuta cada comprobación, con sus llamadas y consultas"})

@@ -25,7 +25,8 @@ void ReadBack::Config::fields(Fields<Config>& f) {
      "tiempo desde el final de una lectura hasta la escritura siguiente"});
   f("patience", &Config::patience, {"timeout of an operation", "tiempo máximo de espera de una operación"})
       .at_least(std::chrono::microseconds{1})
-      .awaits_answer();
+      .awaits_answer()
+      .may_raise();
 }
 
 void ReadBack::on_start(Context<ReadBack>& ctx) {

@@ -5,7 +5,8 @@ namespace netsplit {
 void ReliableBroadcast::Config::fields(Fields<Config>& f) {
   f("relay", &Config::relay,
     {"a node that receives a message for the first time forwards it to all other nodes",
-     "el nodo que recibe un mensaje por primera vez lo reenvía a todos los demás"});
+     "el nodo que recibe un mensaje por primera vez lo reenvía a todos los demás"})
+      .may_become("true");
   f("lane", &Config::lane, {"the lane for all its messages", "el carril de todos sus mensajes"});
 }
 

@@ -33,11 +33,13 @@ struct Backoff {
 template <class C>
 void declare_backoff(Fields<C>& f) {
   f("min-backoff", static_cast<Duration C::*>(&C::min_backoff), {"the first wait", "la primera espera"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .tunable();
   f("max-backoff", static_cast<Duration C::*>(&C::max_backoff),
     {"the longest wait; each wait doubles up to this limit",
      "la espera máxima; cada espera se duplica hasta este límite"})
-      .at_least(std::chrono::microseconds{1});
+      .at_least(std::chrono::microseconds{1})
+      .tunable();
   f("random-factor", static_cast<Probability C::*>(&C::random_factor),
     {"maximum random addition to a wait, as a fraction of the wait",
      "aumento aleatorio máximo de una espera, como fracción de ella"});

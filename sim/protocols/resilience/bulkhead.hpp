@@ -30,9 +30,12 @@ struct BulkheadSettings {
   static void fields(Fields<BulkheadSettings>& f) {
     f("max-concurrent-calls", &BulkheadSettings::max_concurrent_calls,
       {"maximum number of concurrent calls", "número máximo de llamadas simultáneas"})
-        .at_least(1);
+        .at_least(1)
+        .tunable();
     f("max-waiting", &BulkheadSettings::max_waiting,
-      {"maximum number of waiting calls", "número máximo de llamadas en espera"});
+      {"maximum number of waiting calls", "número máximo de llamadas en espera"})
+        .may_raise()
+        .may_become("10");
   }
 };
 

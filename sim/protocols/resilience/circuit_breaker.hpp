@@ -34,11 +34,13 @@ struct BreakerSettings {
   static void fields(Fields<BreakerSettings>& f) {
     f("max-failures", &BreakerSettings::max_failures,
       {"consecutive failures that open the breaker", "fallos seguidos que abren el circuito"})
-        .at_least(1);
+        .at_least(1)
+        .tunable();
     f("reset-timeout", &BreakerSettings::reset_timeout,
       {"how long it stays open before it lets one call through",
        "cuánto sigue abierto antes de dejar pasar una llamada"})
-        .at_least(std::chrono::microseconds{1});
+        .at_least(std::chrono::microseconds{1})
+        .tunable();
     f("max-reset-timeout", &BreakerSettings::max_reset_timeout,
       {"upper limit for reset-timeout", "valor máximo de reset-timeout"});
     f("exponential-backoff", &BreakerSettings::exponential_backoff,

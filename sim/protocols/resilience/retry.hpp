@@ -31,7 +31,9 @@ struct Retry : Backoff {
   }
 
   static void fields(Fields<Retry>& f) {
-    f("attempts", &Retry::attempts, {"total number of attempts", "número total de intentos"}).at_least(1);
+    f("attempts", &Retry::attempts, {"total number of attempts", "número total de intentos"})
+        .at_least(1)
+        .tunable();
     declare_backoff(f);
   }
 };

@@ -32,7 +32,8 @@ struct BudgetSettings {
     f("reserve", &BudgetSettings::reserve,
       {"maximum number of saved retries; the budget starts full",
        "número máximo de reintentos acumulados; el presupuesto empieza lleno"})
-        .at_least(1);
+        .at_least(1)
+        .tunable();
   }
 };
 

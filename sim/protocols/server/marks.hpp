@@ -13,6 +13,7 @@ namespace netsplit {
 struct Overload {
   static constexpr std::string_view name = "overload";
   static constexpr std::string_view spanish = "sobrecarga";
+  static constexpr std::string_view settings = "workers, queue.places";
   static constexpr Text says{"{node} begins to refuse requests", "{node} empieza a rechazar peticiones"};
   static constexpr Text because{"{waiting} {waiting:request is|requests are} already waiting",
                                 "ya {waiting:espera|esperan} {waiting} {waiting:petición|peticiones}"};
@@ -43,6 +44,7 @@ struct Relief {
 struct TooLate {
   static constexpr std::string_view name = "too-late";
   static constexpr std::string_view spanish = "tarde";
+  static constexpr std::string_view settings = "workers, queue, queue.places";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} serves requests that have already timed out",
                              "{node} atiende peticiones cuyo plazo ya ha vencido"};
@@ -85,6 +87,7 @@ struct Metastable {
   static constexpr std::string_view name = "metastable";
   static constexpr std::string_view spanish = "metaestable";
   static constexpr std::string_view comes_of = "retry-storm";
+  static constexpr std::string_view settings = "queue, queue.places";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} stays overloaded because of retries",
                              "{node} sigue con sobrecarga por los reintentos"};

@@ -40,9 +40,11 @@ void Server::Config::fields(Fields<Config>& f) {
   f("workers", &Config::workers, {"requests served at a time", "peticiones que atiende a la vez"})
       .synonyms("threads, concurrency")
       .at_least(1)
-      .at_most(1'000'000);
+      .at_most(1'000'000)
+      .may_raise();
   f("queue", &Config::queue, {"capacity of the queue", "capacidad de la cola"})
-      .synonyms("queue-size, backlog");
+      .synonyms("queue-size, backlog")
+      .may_become("bounded");
   f("depends-on", &Config::depends_on,
     {"servers that it depends on: each request calls one of them, in turn, while its worker waits",
      "servidores de los que depende: cada petición llama a uno, por turno, mientras su trabajador espera"})
@@ -51,12 +53,14 @@ void Server::Config::fields(Fields<Config>& f) {
   f("dependency-timeout", &Config::dependency_timeout,
     {"how long a worker waits for a dependency", "cuánto espera un trabajador a una dependencia"})
       .at_least(std::chrono::microseconds{1})
-      .awaits_answer();
+      .awaits_answer()
+      .tunable();
   f("breaker", &Config::breaker,
     {"circuit breaker: while the dependency fails, requests do not call it and fail at once, in error-time",
      "circuit breaker: mientras la dependencia falla, las peticiones no la llaman y fallan al "
      "momento, en error-time"})
-      .synonyms("circuit-breaker");
+      .synonyms("circuit-breaker")
+      .may_become("circuit-breaker");
   f("errors", &Config::errors,
     {"requests that it answers with an error; they take error-time instead of the service time",
      "peticiones que responde con un error; tardan error-time en vez del tiempo de servicio"})

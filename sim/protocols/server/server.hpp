@@ -49,7 +49,8 @@ struct Server {
     static void fields(Fields<Bounded>& f) {
       f("places", &Bounded::places,
         {"capacity of the queue, not counting requests in service",
-         "capacidad de la cola, sin contar las peticiones que se están atendiendo"});
+         "capacidad de la cola, sin contar las peticiones que se están atendiendo"})
+          .tunable();
     }
   };
 

@@ -17,6 +17,7 @@ inline constexpr Text kDatabaseHelp{"the node of the database", "el nodo de la b
 struct Overloaded {
   static constexpr std::string_view name = "overload";
   static constexpr std::string_view spanish = "sobrecarga";
+  static constexpr std::string_view settings = "workers, queue";
   static constexpr Text says{"{node} begins to refuse requests", "{node} empieza a rechazar peticiones"};
   static constexpr Text because{
       "workers and queue are full, with {requests} {requests:request|requests}",
@@ -46,6 +47,7 @@ struct Relieved {
 struct CallsFail {
   static constexpr std::string_view name = "calls-fail";
   static constexpr std::string_view spanish = "fallan llamadas";
+  static constexpr std::string_view settings = "timeout";
   static constexpr Text says{"calls from {node} to {target} begin to fail",
                              "empiezan a fallar las llamadas de {node} a {target}"};
   static constexpr Text because{"{target} does not answer in time", "{target} no responde a tiempo"};
@@ -84,6 +86,7 @@ inline constexpr Text kStatusesSaid[] = {
 struct QueryFails {
   static constexpr std::string_view name = "query-fails";
   static constexpr std::string_view spanish = "falla una consulta";
+  static constexpr std::string_view settings = "query-timeout, transaction-retries";
   static constexpr Text says{"{node} cannot complete a query", "{node} no puede completar una consulta"};
   static constexpr Text because{"{status}", "{status}"};
   NodeId database;
@@ -128,6 +131,7 @@ struct Declines {
 struct PoolExhausted {
   static constexpr std::string_view name = "pool-exhausted";
   static constexpr std::string_view spanish = "sin conexiones";
+  static constexpr std::string_view settings = "pool";
   static constexpr Text says{"requests at {node} wait for a connection",
                              "las peticiones esperan una conexión en {node}"};
   static constexpr Text because{"{pool:its only connection is|all {pool} connections are} in use",
@@ -154,6 +158,7 @@ struct BreakerOpens {
   static constexpr std::string_view name = "breaker-opens";
   static constexpr std::string_view spanish = "abre el circuito";
   static constexpr std::string_view comes_of = "calls-fail";
+  static constexpr std::string_view settings = "breaker.max-failures, breaker.reset-timeout";
   static constexpr Text says{"{node} stops calling {target}", "{node} deja de llamar a {target}"};
   static constexpr Text because{"too many calls in a row have failed",
                                 "han fallado demasiadas llamadas seguidas"};

@@ -117,24 +117,31 @@ void Settings::fields(Fields<Settings>& f) {
     {"requests in progress at a time; a request keeps its worker while it waits for others",
      "peticiones en curso a la vez; una petición conserva su trabajador mientras espera a otros"})
       .at_least(1)
-      .at_most(kMostAtOnce);
+      .at_most(kMostAtOnce)
+      .may_raise();
   f("queue", &Settings::queue,
     {"requests that may wait for a worker; further requests are refused",
      "peticiones que pueden esperar a un trabajador; las demás se rechazan"})
-      .at_most(kMostAtOnce);
+      .at_most(kMostAtOnce)
+      .tunable();
   f("timeout", &Settings::timeout,
     {"timeout for each attempt of a call; 0s: no limit",
-     "plazo de cada intento de una llamada; 0s: sin límite"});
-  f("retry", &Settings::retry,
-    {"whether failed calls are retried", "si se reintentan las llamadas fallidas"});
+     "plazo de cada intento de una llamada; 0s: sin límite"})
+      .tunable()
+      .may_become("1s");
+  f("retry", &Settings::retry, {"whether failed calls are retried", "si se reintentan las llamadas fallidas"})
+      .may_become("off,retry");
   f("breaker", &Settings::breaker,
-    {"a circuit breaker for each node that it calls", "un circuit breaker por cada nodo al que llama"});
+    {"a circuit breaker for each node that it calls", "un circuit breaker por cada nodo al que llama"})
+      .may_become("circuit-breaker");
   f("breaker-counts-overload", &Settings::breaker_counts_overload,
     {"the breaker counts the refusal of a full target as a failure",
-     "el circuit breaker cuenta como fallo el rechazo de un destino lleno"});
+     "el circuit breaker cuenta como fallo el rechazo de un destino lleno"})
+      .may_become("false");
   f("bulkhead", &Settings::bulkhead,
     {"a limit on concurrent calls for each set of targets",
-     "un límite de llamadas simultáneas por cada conjunto de destinos"});
+     "un límite de llamadas simultáneas por cada conjunto de destinos"})
+      .may_become("bulkhead");
   f("database", &Settings::database,
     {"the node of its database; with several, the key of the request chooses one; default: its own node",
      "el nodo de su base de datos; si son varios, la clave de la petición elige uno; por defecto, su propio nodo"})
@@ -145,20 +152,27 @@ void Settings::fields(Fields<Settings>& f) {
       .sends_to(sql::Port::name);
   f("pool", &Settings::pool,
     {"connections to each database; at least 1", "conexiones con cada base de datos; al menos 1"})
-      .at_most(100'000);
+      .at_most(100'000)
+      .tunable();
   f("pool-timeout", &Settings::pool_timeout,
     {"how long a request waits for a connection; 0s: no limit",
-     "cuánto espera una petición a una conexión; 0s: sin límite"});
+     "cuánto espera una petición a una conexión; 0s: sin límite"})
+      .tunable();
   f("query-timeout", &Settings::query_timeout,
     {"how long it waits for the result of a statement; 0s: no limit",
-     "cuánto espera el resultado de una sentencia; 0s: sin límite"});
+     "cuánto espera el resultado de una sentencia; 0s: sin límite"})
+      .tunable()
+      .may_become("5s");
   f("transaction-retries", &Settings::transaction_retries,
     {"how often it repeats a transaction after a conflict or a deadlock",
      "cuántas veces repite una transacción tras un conflicto o un interbloqueo"})
-      .at_most(1000);
+      .at_most(1000)
+      .may_raise()
+      .may_become("3");
   f("lease-timeout", &Settings::lease_timeout,
     {"how long a request waits for the lease; 0s: no limit",
-     "cuánto espera una petición a la concesión; 0s: sin límite"});
+     "cuánto espera una petición a la concesión; 0s: sin límite"})
+      .tunable();
   f.word("transport", &Settings::transport, serving::kCarriers, serving::kCarrierHelp);
 }
 

@@ -110,7 +110,7 @@ struct OwnDispatcher {
                              "hilos propios, que otros actores no pueden ocupar"};
   std::uint32_t threads = 4;
   static void fields(Fields<OwnDispatcher>& f) {
-    f("threads", &OwnDispatcher::threads, {"how many", "cuántos"}).at_least(1).at_most(100'000);
+    f("threads", &OwnDispatcher::threads, {"how many", "cuántos"}).at_least(1).at_most(100'000).may_raise();
   }
 };
 

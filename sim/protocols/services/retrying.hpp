@@ -17,6 +17,7 @@ struct RetryStorm {
   static constexpr std::string_view name = "retry-storm";
   static constexpr std::string_view spanish = "reintentos";
   static constexpr std::string_view comes_of = "too-late";
+  static constexpr std::string_view settings = "retry-budget";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} sends more retries than first requests",
                              "{node} envía más reintentos que peticiones nuevas"};
@@ -49,6 +50,7 @@ struct RetriesFade {
 struct StackedRetries {
   static constexpr std::string_view name = "stacked-retries";
   static constexpr std::string_view spanish = "reintentos dobles";
+  static constexpr std::string_view settings = "retries, retry-budget";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} retries requests that {client} retries too",
                              "{node} reintenta peticiones que {client} también reintenta"};

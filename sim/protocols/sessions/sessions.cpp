@@ -15,7 +15,8 @@ constexpr Text kNoStore{"that node does not store log-ins: in `kept-by`, name no
 }  // namespace
 
 void Sessions::Config::fields(Fields<Config>& f) {
-  f("kept-by", &Config::kept_by, {"where log-ins are stored", "dónde se guardan las sesiones"});
+  f("kept-by", &Config::kept_by, {"where log-ins are stored", "dónde se guardan las sesiones"})
+      .may_become("replicated");
 }
 
 void Sessions::on_start(Ctx& ctx) {

@@ -34,7 +34,8 @@ struct Store {
         .names_peers();
     f("timeout", &Store::timeout,
       {"how long a server waits for the store", "cuánto espera un servidor al almacén"})
-        .at_least(std::chrono::microseconds{1});
+        .at_least(std::chrono::microseconds{1})
+        .tunable();
   }
 };
 struct Replicated {

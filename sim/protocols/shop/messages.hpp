@@ -105,6 +105,7 @@ struct WriteOff {
 struct DoubleSale {
   static constexpr std::string_view name = "double-sale";
   static constexpr std::string_view spanish = "doble venta";
+  static constexpr std::string_view settings = "attitude";
   static constexpr Text says{"{node} sold item {item} to {buyer}, but {other} has it",
                              "{node} vendió el artículo {item} a {buyer}, pero lo tiene {other}"};
   static constexpr Text because{"{seller} sold it too", "{seller} también lo vendió"};

@@ -18,16 +18,15 @@ constexpr std::int64_t kHighestPrice = 1'000'000'000'000;
 
 void Shop::Config::fields(Fields<Config>& f) {
   f.word(
-      "attitude", &Config::attitude, kAttitudes,
-      {"while a node of the shop is unreachable: sell nothing, or keep selling from the local copy",
-       "mientras un nodo de la tienda es inalcanzable: no vender nada, o seguir vendiendo con la copia local"});
+       "attitude", &Config::attitude, kAttitudes,
+       {"while a node of the shop is unreachable: sell nothing, or keep selling from the local copy",
+        "mientras un nodo de la tienda es inalcanzable: no vender nada, o seguir vendiendo con la copia local"})
+      .may_become("pessimistic");
   f("items", &Config::items, {"items in the catalogue, one of each", "artículos del catálogo, uno de cada"})
-      .at_least(1)
-      .given();
+      .at_least(1);
   f("sellers", &Config::sellers,
     {"accounts that the items belong to", "cuentas a las que pertenecen los artículos"})
-      .at_least(1)
-      .given();
+      .at_least(1);
   f("price", &Config::price, {"what an item costs", "cuánto cuesta un artículo"})
       .at_least(0)
       .at_most(kHighestPrice);
@@ -36,7 +35,8 @@ void Shop::Config::fields(Fields<Config>& f) {
   f("compare-every", &Config::compare_every,
     {"time between two ledger comparisons; each one resends lost messages",
      "tiempo entre dos comparaciones de los libros; en cada una se reenvían los mensajes perdidos"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .may_lower();
 }
 
 std::vector<Mismatch> Shop::mismatches(const Config&, const Surroundings& around) {

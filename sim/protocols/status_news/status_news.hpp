@@ -117,7 +117,8 @@ struct StatusKeeper : FailureDetector {
       f("patience", &Config::patience,
         {"how long a restarted node waits for the reports that it missed before it asks another node",
          "cuánto espera un nodo reiniciado las noticias que se perdió antes de preguntar a otro"})
-          .at_least(std::chrono::microseconds{1});
+          .at_least(std::chrono::microseconds{1})
+          .tunable();
     }
   };
   using Serves = List<StatusPort>;

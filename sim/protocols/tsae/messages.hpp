@@ -134,6 +134,7 @@ struct Busy {
 struct GaveUp {
   static constexpr std::string_view name = "gave-up";
   static constexpr std::string_view spanish = "abandona";
+  static constexpr std::string_view settings = "timeout";
   static constexpr Text says{"{node} gives up its session with {with}",
                              "{node} abandona su sesión con {with}"};
   static constexpr Text because{"not all its messages arrived in time",

@@ -42,7 +42,8 @@ void Tsae::Config::fields(Fields<Config>& f) {
     {"time after which an unfinished session is abandoned",
      "tiempo tras el que se abandona una sesión sin acabar"})
       .at_least(std::chrono::microseconds{1})
-      .awaits_answer();
+      .awaits_answer()
+      .may_raise();
   f("purge", &Config::purge,
     {"whether entries that every site has are purged from the log",
      "si se purgan del registro las entradas que ya tienen todos los sitios"});

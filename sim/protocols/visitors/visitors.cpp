@@ -20,9 +20,8 @@ void Visitors::Config::fields(Fields<Config>& f) {
      "un balanceador, o servidores; si hay varios, uno al azar por visita"})
       .required()
       .sends_to(Port::name);
-  f("people", &Config::people, {"how many", "cuántos"}).at_least(1).at_most(1'000'000).given();
-  f("think", &Config::think, {"time from a page to the next one", "tiempo de una página a la siguiente"})
-      .given();
+  f("people", &Config::people, {"how many", "cuántos"}).at_least(1).at_most(1'000'000);
+  f("think", &Config::think, {"time from a page to the next one", "tiempo de una página a la siguiente"});
   f("patience", &Config::patience, {"how long they wait for a page", "cuánto esperan una página"})
       .at_least(std::chrono::microseconds{1})
       .awaits_answer();

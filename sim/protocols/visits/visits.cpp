@@ -20,7 +20,8 @@ void Visits::Config::fields(Fields<Config>& f) {
       .at_least(1);
   f("patience", &Config::patience,
     {"how long a visitor waits for an answer", "cuánto espera un visitante la respuesta"})
-      .at_least(std::chrono::milliseconds{1});
+      .at_least(std::chrono::milliseconds{1})
+      .may_raise();
 }
 
 void Visits::on_start(Ctx& ctx) {
