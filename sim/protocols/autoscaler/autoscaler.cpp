@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <tuple>
+#include <utility>
 
 #include "sim/base/say.hpp"
 
@@ -129,11 +130,16 @@ void Autoscaler::sync(Ctx& ctx) {
   const PodMetrics known = metrics(ctx);
   const Target target = target_of(config);
   const auto recommended = replicas_for(known, target, config.tolerance.value, current);
+  if (std::exchange(had_metrics_, recommended.has_value()) && !recommended) ctx.mark(MetricsMissing{});
   if (!recommended) return;
   average_ = average(known.values, target);
   const bool is_at_most = current == config.max_replicas && *recommended > current;
   if (!std::exchange(is_at_most_, is_at_most) && is_at_most) ctx.mark(AtMaxReplicas{*recommended, current});
-  scale(ctx, history_.next(ctx.now(), {current, *recommended}, behavior_of(config)));
+  const std::uint32_t next = history_.next(ctx.now(), {current, *recommended}, behavior_of(config));
+  const bool is_held_back = *recommended > current && next == current && !is_at_most;
+  if (!std::exchange(is_held_back_, is_held_back) && is_held_back)
+    ctx.mark(ScaleUpWaits{*recommended, current});
+  scale(ctx, next);
 }
 
 void Autoscaler::scale(Ctx& ctx, std::uint32_t replicas) {

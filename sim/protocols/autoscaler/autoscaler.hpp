@@ -65,6 +65,36 @@ struct AtMaxReplicas {
   }
 };
 
+/// Marked once, until the autoscaler adds pods or the metric asks for no more.
+struct ScaleUpWaits {
+  static constexpr std::string_view name = "scale-up-waits";
+  static constexpr std::string_view spanish = "escalado aplazado";
+  static constexpr std::string_view withholds = "node.replicas, node.ready, node.ready-replicas";
+  static constexpr std::string_view settings =
+      "scale-up-stabilization-window, scale-up-period, scale-up-select-policy";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} adds no pod yet", "{node} todavía no añade pods"};
+  static constexpr Text because{
+      "the load asks for {wanted}, but its scale-up window or policy keeps {current}",
+      "la carga pide {wanted}, pero su ventana o su política de escalado mantiene {current}"};
+  std::uint32_t wanted = 0;
+  std::uint32_t current = 0;
+  static void fields(Fields<ScaleUpWaits>& f) {
+    f("wanted", &ScaleUpWaits::wanted, {"the recommended pods", "los pods recomendados"});
+    f("current", &ScaleUpWaits::current, {"the present pods", "los pods actuales"});
+  }
+};
+
+/// Mark: the first decision without a metric, after one that had a metric.
+struct MetricsMissing {
+  static constexpr std::string_view name = "metrics-missing";
+  static constexpr std::string_view spanish = "sin métricas";
+  static constexpr std::string_view withholds = "node.replicas, node.ready, node.ready-replicas, node.scales";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} stops scaling", "{node} deja de escalar"};
+  static constexpr Text because{"no ready pod reports its metric", "ningún pod listo informa de su métrica"};
+};
+
 /// The default is that of an autoscaler without `metrics`.
 struct CpuMetric {
   static constexpr std::string_view name = "cpu";
@@ -130,7 +160,7 @@ struct Autoscaler {
   using Serves = List<pods::Watch, pods::Metrics>;
   using Calls = List<pods::Port>;
   using MayUse = List<k8s::Scalable>;
-  using Marks = List<Scales, FailedScheduling, AtMaxReplicas>;
+  using Marks = List<Scales, FailedScheduling, AtMaxReplicas, ScaleUpWaits, MetricsMissing>;
   enum class Timer : std::uint8_t { sync, scrape };
   static constexpr std::string_view timer_names[] = {"sync", "scrape"};
 
@@ -178,7 +208,8 @@ struct Autoscaler {
   ScalingHistory history_;
   /// The average at the last sync, in the unit of the target.
   std::int64_t average_ = 0;
-  bool is_at_most_ = false;
+  /// The outcome of the last sync, for the marks.
+  bool is_at_most_ = false, is_held_back_ = false, had_metrics_ = false;
   /// Pods without a node that were told of.
   std::uint32_t unscheduled_ = 0;
 };

@@ -72,8 +72,10 @@ Database::Connection* Database::connect(Ctx& ctx, NodeId client, const Session& 
     return &found->second;
   if (connections_ >= max_connections_) {
     ctx.decide(kConnections, {.key = max_connections_});
+    if (!std::exchange(is_full_, true)) ctx.mark(ConnectionsFull{max_connections_});
     return nullptr;
   }
+  is_full_ = false;
   ++connections_;
   return &known.connections[session.connection];
 }

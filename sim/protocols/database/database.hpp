@@ -85,7 +85,7 @@ struct Database : SharedProcessor {
   using Calls = List<Replies, LoginReplies>;
   using Provides = List<SharedProcessor>;
   using MayUse = List<RowReplication>;
-  using Marks = List<LostUpdate, Deadlock, Fenced, Recovering, Recovered>;
+  using Marks = List<LostUpdate, Deadlock, Fenced, Recovering, Recovered, ConnectionsFull>;
   enum class Timer : std::uint8_t {
     query,
     deadlock,
@@ -249,6 +249,8 @@ struct Database : SharedProcessor {
   std::vector<Table> tables_;
   std::uint32_t connections_ = 0, max_connections_ = 0;
   std::uint64_t commits_ = 0, refused_ = 0, lost_ = 0;
+  /// It has refused the last new connection.
+  bool is_full_ = false;
 };
 
 }  // namespace netsplit::sql

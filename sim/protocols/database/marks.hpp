@@ -81,4 +81,20 @@ struct Recovered {
   static constexpr Text because{"it has recovered its data", "ya ha recuperado sus datos"};
 };
 
+/// Mark: the database refuses a connection, for the first time since it last accepted one.
+struct ConnectionsFull {
+  static constexpr std::string_view name = "connections-full";
+  static constexpr std::string_view spanish = "conexiones agotadas";
+  static constexpr std::string_view withholds = "node.connections";
+  static constexpr std::string_view settings = "max-connections";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} refuses new connections", "{node} rechaza las conexiones nuevas"};
+  static constexpr Text because{"it has reached its max-connections of {most}",
+                                "ha alcanzado su max-connections de {most}"};
+  std::uint32_t most = 0;
+  static void fields(Fields<ConnectionsFull>& f) {
+    f("most", &ConnectionsFull::most, {"the allowed connections", "las conexiones permitidas"});
+  }
+};
+
 }  // namespace netsplit::sql

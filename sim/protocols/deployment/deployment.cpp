@@ -40,6 +40,7 @@ void Controller::on_start(Ctx& ctx) {
 void Controller::on_configured(Ctx& ctx) {
   const std::uint32_t replicas = ctx.config().replicas;
   if (std::exchange(durable.configured_replicas, replicas) != replicas) scale(ctx, replicas);
+  published_.lag = ctx.config().endpoints_lag;
   durable.wanted.keeps_disk = std::holds_alternative<StatefulSet>(ctx.config().strategy);
   reconcile(ctx);
 }
@@ -127,7 +128,8 @@ void Controller::on_timer(Ctx& ctx, Timer timer, About) {
       evict(ctx);
       reconcile(ctx);
       // A watcher that has missed a change gets it now.
-      return send_endpoints(ctx);
+      send_endpoints(ctx);
+      return mark_waits(ctx);
   }
 }
 
@@ -214,12 +216,16 @@ void Controller::taint_hosts(Ctx& ctx) {
   std::set<std::size_t> lost;
   for (const auto& [node, place] : places_)
     if (place.lost_since && place.status && !place.status->leaves) lost.insert(place.host);
+  const bool is_disrupted = lost.size() > 2 && lost.size() * 100 >= kUnhealthyZonePercent * hosts_;
+  const bool stops =
+      !lost.empty() && (lost.size() == hosts_ || (is_disrupted && hosts_ <= kLargeClusterHosts));
+  if (!std::exchange(has_stopped_evictions_, stops) && stops)
+    ctx.mark(EvictionsStop{static_cast<std::uint32_t>(lost.size()), static_cast<std::uint32_t>(hosts_)});
   if (lost.size() == hosts_) {
     for (auto& [node, place] : places_) place.tainted_since.reset();
     return;
   }
-  const bool is_disrupted = lost.size() > 2 && lost.size() * 100 >= kUnhealthyZonePercent * hosts_;
-  if (ctx.now() < next_taint_ || (is_disrupted && hosts_ <= kLargeClusterHosts)) return;
+  if (ctx.now() < next_taint_ || stops) return;
   std::optional<std::size_t> host;
   for (auto& [node, place] : places_) {
     const bool is_in_cluster = lost.contains(place.host) || pod_on(node) != nullptr;
@@ -240,6 +246,22 @@ void Controller::evict(Ctx& ctx) {
     ctx.missing(pod.node, place.heard);
     ctx.mark(Evicted{pod.node});
     delete_pod(ctx, pod);
+  }
+}
+
+void Controller::mark_waits(Ctx& ctx) {
+  for (const PodRecord& pod : durable.pods) {
+    const auto found = places_.find(pod.node);
+    if (pod.is_terminating || found == places_.end()) continue;
+    Place& place = found->second;
+    if (place.tainted_since && !std::exchange(place.is_marked_waiting, true)) {
+      ctx.missing(pod.node, place.heard);
+      ctx.mark(EvictionWaits{pod.node, ctx.config().toleration});
+    }
+    // A pod in its usual start-up holds up a rollout too, but needs no mark.
+    const bool is_stuck = is_fresh(pod) && !pod.ready_since && (pod.spec.never_starts || pod.restarts > 0);
+    if (is_stuck && durable.rollout && !std::exchange(durable.rollout->is_marked_waiting, true))
+      ctx.mark(RolloutWaits{pod.node}, {.says = {}, .causes = {durable.rollout->cause}});
   }
 }
 

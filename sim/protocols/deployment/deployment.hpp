@@ -51,6 +51,7 @@ struct Controller : Scalable {
     LocalTime began{};
     std::uint32_t fewest_ready = 0, most_updated = 0;
     EventId cause = kNoEvent;
+    bool is_marked_waiting = false;
   };
   /// The content of etcd.
   struct Durable {
@@ -73,7 +74,8 @@ struct Controller : Scalable {
   using Calls = List<Kubelet, PodLists, EndpointWatch>;
   using Provides = List<Scalable>;
   using Commands = List<Rollout, DeletePod>;
-  using Marks = List<RolledOut, RolloutStalls, PodDeleted, HostLost, Evicted, PodPending>;
+  using Marks = List<RolledOut, RolloutStalls, PodDeleted, HostLost, Evicted, PodPending, EvictionWaits,
+                     EvictionsStop, RolloutWaits>;
   enum class Timer : std::uint8_t { monitor, endpoints, available, deadline };
   static constexpr std::string_view timer_names[] = {"monitor", "endpoints", "available", "deadline"};
   static constexpr Measure measures[] = {
@@ -115,6 +117,7 @@ struct Controller : Scalable {
     LocalTime heard{};
     std::optional<NodeStatus> status{};
     std::optional<LocalTime> lost_since{}, tainted_since{};
+    bool is_marked_waiting = false;
     bool accepts_pods() const { return !lost_since && !(status && status->leaves); }
   };
   /// Counts the pods that are not terminating. "Fresh" pods have the wanted version.
@@ -132,6 +135,8 @@ struct Controller : Scalable {
   void monitor_hosts(Ctx& ctx);
   void taint_hosts(Ctx& ctx);
   void evict(Ctx& ctx);
+  /// Marks the pods that an eviction or a rollout waits for.
+  void mark_waits(Ctx& ctx);
   NodeSet ready_pods() const;
   void send_endpoints(Ctx& ctx) const;
 
@@ -159,7 +164,7 @@ struct Controller : Scalable {
   std::size_t hosts_ = 0;
   LocalTime next_taint_{};
   Endpoints published_;
-  bool is_publishing_ = false, has_pending_ = false;
+  bool is_publishing_ = false, has_pending_ = false, has_stopped_evictions_ = false;
 };
 
 }  // namespace netsplit::k8s

@@ -126,4 +126,59 @@ struct PodPending {
   static constexpr Text because{"no healthy node is free", "no queda libre ningún nodo sano"};
 };
 
+/// Mark: a lost host keeps its pod for now. Marked once, until the host reports again.
+struct EvictionWaits {
+  static constexpr std::string_view name = "eviction-waits";
+  static constexpr std::string_view spanish = "desalojo aplazado";
+  static constexpr std::string_view withholds = "node.evicted, node.ready-replicas, node.endpoints";
+  static constexpr std::string_view settings = "toleration";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not replace the pod on {pod} yet",
+                             "{node} todavía no sustituye el pod de {pod}"};
+  static constexpr Text because{
+      "a pod on a silent host is evicted only after the toleration of {toleration}",
+      "el pod de una máquina que no responde solo se desaloja tras una tolerancia de {toleration}"};
+  NodeId pod;
+  Duration toleration{0};
+  static void fields(Fields<EvictionWaits>& f) {
+    f("pod", &EvictionWaits::pod, {"the node of the pod", "el nodo del pod"});
+    f("toleration", &EvictionWaits::toleration,
+      {"the wait before an eviction", "la espera previa a un desalojo"});
+  }
+};
+
+/// Mark: so many hosts are lost that none is tainted.
+struct EvictionsStop {
+  static constexpr std::string_view name = "evictions-stop";
+  static constexpr std::string_view spanish = "desalojos detenidos";
+  static constexpr std::string_view withholds = "node.evicted, node.ready-replicas, node.endpoints";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} stops evicting pods", "{node} deja de desalojar pods"};
+  static constexpr Text because{"{lost} of {hosts} hosts are silent, so it suspects the network",
+                                "no responden {lost} de {hosts} máquinas, así que sospecha de la red"};
+  std::uint32_t lost = 0;
+  std::uint32_t hosts = 0;
+  static void fields(Fields<EvictionsStop>& f) {
+    f("lost", &EvictionsStop::lost, {"silent hosts", "máquinas que no responden"});
+    f("hosts", &EvictionsStop::hosts, {"all hosts", "todas las máquinas"});
+  }
+};
+
+/// Mark: a new pod of a rollout is unready, and has restarted or cannot start. Marked once for each rollout.
+struct RolloutWaits {
+  static constexpr std::string_view name = "rollout-waits";
+  static constexpr std::string_view spanish = "despliegue en espera";
+  static constexpr std::string_view withholds = "node.rolled-out, node.updated-replicas, node.old-replicas";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} cannot complete its rollout yet",
+                             "{node} todavía no puede completar su despliegue"};
+  static constexpr Text because{
+      "the new pod on {pod} is not ready, and a rollout waits for its new pods",
+      "el pod nuevo de {pod} no está listo, y un despliegue espera a sus pods nuevos"};
+  NodeId pod;
+  static void fields(Fields<RolloutWaits>& f) {
+    f("pod", &RolloutWaits::pod, {"the node of the pod", "el nodo del pod"});
+  }
+};
+
 }  // namespace netsplit::k8s

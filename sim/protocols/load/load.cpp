@@ -187,7 +187,7 @@ std::optional<Duration> Load::next_attempt(Ctx& ctx, const Pending& request) {
   if (retry == nullptr) return std::nullopt;
   const auto wait = retry->next(request.attempts, ctx.random());
   const auto* budget = std::get_if<resilience::BudgetSettings>(&ctx.config().retry_budget);
-  if (wait && budget != nullptr && !budget_.spend(*budget)) return std::nullopt;
+  if (wait && budget != nullptr && !budget_.spend(ctx, *budget)) return std::nullopt;
   return wait;
 }
 

@@ -101,7 +101,7 @@ struct Load {
   using Commands = List<OneRequest>;
   using Serves = List<serving::Replies>;
   using Calls = List<serving::Port>;
-  using Marks = List<Outage, OutageEnds, serving::RetryStorm, serving::RetriesFade>;
+  using Marks = List<Outage, OutageEnds, serving::RetryStorm, serving::RetriesFade, serving::BudgetSpent>;
   enum class Timer : std::uint8_t { next, patience, think, retry };
   static constexpr std::string_view timer_names[] = {"next", "patience", "think", "retry"};
   static constexpr causes::Deadline deadlines[] = {{Timer::patience, "patience"}};
@@ -184,7 +184,7 @@ struct Load {
   Duration recent_response_{0};
   /// When it sent its first request since the last success.
   std::optional<LocalTime> unserved_since_;
-  resilience::RetryBudget budget_;
+  serving::MarkedBudget budget_;
 
   /// By target: the last thing that came from there.
   std::map<NodeId, Heard> heard_;

@@ -133,14 +133,44 @@ void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& 
 
 /// A pod is a target only while it is ready: one that comes back is another one, of which nothing is known.
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const pods::PodIs& pod) {
-  if (contains(durable.published, from)) return;
+  if (contains(durable.published, from)) {
+    if (pod.state == pods::State::ending) ending_pods_.try_emplace(from, EndingPod{ctx.now(), ctx.cause()});
+    if (pod.state == pods::State::ready) ending_pods_.erase(from);
+    return;
+  }
   set_ready(ctx, from, pod.state == pods::State::ready);
   if (pod.state == pods::State::ready) ctx.arm(Timer::pod_silent, k8s::kNodeMonitorGracePeriod, from);
 }
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId, const k8s::Endpoints& endpoints) {
+  endpoints_lag_ = endpoints.lag;
   durable.published = set_union(durable.published, endpoints.all);
   for (const NodeId pod : endpoints.all) set_ready(ctx, pod, contains(endpoints.ready, pod));
+}
+
+void LoadBalancer::note_kept_target(Ctx& ctx, const Forwarded& request) {
+  constexpr std::uint32_t kSilentRequests = 5;
+  if (contains(durable.published, request.target)) {
+    const auto pod = ending_pods_.find(request.target);
+    if (pod != ending_pods_.end() && request.sent >= pod->second.since &&
+        !std::exchange(pod->second.is_marked, true))
+      ctx.mark(StaleEndpoint{request.target, endpoints_lag_}, {.says = {}, .causes = {pod->second.heard_in}});
+    return;
+  }
+  const std::size_t place = place_of(request.target);
+  if (place == targets_.size() || contains(durable.unready, request.target) ||
+      !std::holds_alternative<Off>(ctx.config().health) ||
+      !std::holds_alternative<NoDetection>(ctx.config().outlier_detection))
+    return;
+  Health& health = health_[place];
+  if (health.is_marked_silent || health.heard >= request.sent) return;
+  if (health.unanswered++ == 0) health.silent_since = request.sent;
+  // If all targets are silent, a health check would not help.
+  const auto has_answered = [&](const Health& other) { return other.heard > health.silent_since; };
+  if (health.unanswered < kSilentRequests || std::ranges::none_of(health_, has_answered)) return;
+  health.is_marked_silent = true;
+  ctx.missing(request.target, health.silent_since);
+  ctx.mark(UncheckedTarget{request.target});
 }
 
 void LoadBalancer::set_ready(Ctx& ctx, NodeId pod, bool is_ready) {

@@ -159,7 +159,7 @@ Duration LoadBalancer::patience(Ctx& ctx, const Forwarded& request) {
 bool LoadBalancer::may_retry(Ctx& ctx, const Forwarded& request) {
   if (request.retries >= ctx.config().retries || in_.empty()) return false;
   const auto* budget = std::get_if<resilience::BudgetSettings>(&ctx.config().retry_budget);
-  return budget == nullptr || budget_.spend(*budget);
+  return budget == nullptr || budget_.spend(ctx, *budget);
 }
 
 void LoadBalancer::hear(Ctx& ctx, NodeId from) {
@@ -167,6 +167,8 @@ void LoadBalancer::hear(Ctx& ctx, NodeId from) {
   if (place == targets_.size()) return;
   health_[place].heard = ctx.now();
   health_[place].heard_in = ctx.cause();
+  health_[place].unanswered = 0;
+  health_[place].is_marked_silent = false;
 }
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Reply& reply) {
@@ -214,6 +216,8 @@ void LoadBalancer::end(Ctx& ctx, std::uint64_t id, serving::Result result, const
   pending_.erase(found);
   if (request.timed) ctx.disarm(Timer::request, About{id});
   note_answer(request, result);
+  if (result == serving::Result::refused || result == serving::Result::unanswered)
+    note_kept_target(ctx, request);
   watch_for_outlier(ctx, request.target, result);
   if (const Duration penalty = ctx.config().error_penalty;
       result == serving::Result::failed && penalty > Duration{0}) {

@@ -93,7 +93,8 @@ struct LoadBalancer {
   using Serves =
       List<serving::Replies, serving::Port, visits::Port, visits::Replies, pods::Watch, k8s::EndpointWatch>;
   using Marks = List<TakeOut, PutBack, NoTarget, Sinkhole, serving::RetryStorm, serving::RetriesFade, Panics,
-                     Ejects, EjectionEnds, serving::StackedRetries, TakeIn>;
+                     Ejects, EjectionEnds, serving::StackedRetries, TakeIn, serving::BudgetSpent,
+                     StaleEndpoint, UncheckedTarget, EjectionDenied>;
   enum class Timer : std::uint8_t { request, report, check, check_timeout, penalty, outliers, pod_silent };
   static constexpr std::string_view timer_names[] = {"request", "report",   "check",     "check-timeout",
                                                      "penalty", "outliers", "pod-silent"};
@@ -175,6 +176,16 @@ struct LoadBalancer {
     /// It failed that check and has not been in rotation yet.
     bool was_never_up = false;
     serving::RequestConnections::Ticket check_ticket = 0;
+    /// Requests that failed since its last message, and when the first of them was sent.
+    std::uint32_t unanswered = 0;
+    LocalTime silent_since{};
+    bool is_marked_silent = false;
+  };
+  /// A pod of a deployment that has reported its end.
+  struct EndingPod {
+    LocalTime since{};
+    EventId heard_in;
+    bool is_marked = false;
   };
 
   /// A client's request.
@@ -203,6 +214,8 @@ struct LoadBalancer {
   bool end_check(Ctx& ctx, NodeId from, std::uint64_t number, bool is_well);
   Because why_slow(std::size_t place) const;
   void set_ready(Ctx& ctx, NodeId pod, bool is_ready);
+  /// Marks the rule that keeps the target of a failed request in rotation.
+  void note_kept_target(Ctx& ctx, const Forwarded& request);
   void on_check_timeout(Ctx& ctx, NodeId target);
   void hear(Ctx& ctx, NodeId from);
   /// Lists those that are up, and those that get requests.
@@ -226,10 +239,12 @@ struct LoadBalancer {
   std::uint64_t refused_ = 0;
   std::uint64_t failed_ = 0;
   std::uint64_t retried_ = 0;
-  resilience::RetryBudget budget_;
+  serving::MarkedBudget budget_;
   /// Errors that still count as connections, by the number of their requests.
   std::map<std::uint64_t, NodeId> penalties_;
 
+  std::map<NodeId, EndingPod> ending_pods_;
+  Duration endpoints_lag_{0};
   std::uint64_t handed_ = 0;
   serving::Failure last_failure_;
   serving::RetryWatch retries_;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
+#include "sim/base/time.hpp"
 #include "sim/node/fields.hpp"
 
 namespace netsplit::balancing {
@@ -106,6 +107,44 @@ struct Sinkhole {
       {"recent requests to that target", "peticiones recientes a ese destino"});
     f("of", &Sinkhole::of,
       {"requests to all targets in the same period", "peticiones a todos los destinos en el mismo periodo"});
+  }
+};
+
+/// Mark: the first request that a deleted pod refuses or leaves unanswered.
+struct StaleEndpoint {
+  static constexpr std::string_view name = "stale-endpoint";
+  static constexpr std::string_view spanish = "destino obsoleto";
+  static constexpr std::string_view withholds = "not node.healthy";
+  static constexpr std::string_view settings = "retries";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} still sends requests to {target}, whose pod is shutting down",
+                             "{node} sigue enviando peticiones a {target}, cuyo pod se está apagando"};
+  static constexpr Text because{
+      "a deleted pod stays among the endpoints for up to {lag} (deployment.endpoints-lag), even after its SIGTERM",
+      "un pod eliminado sigue entre los destinos hasta {lag} (deployment.endpoints-lag), incluso después de su SIGTERM"};
+  NodeId target;
+  Duration lag{0};
+  static void fields(Fields<StaleEndpoint>& f) {
+    f("target", &StaleEndpoint::target, {"the node of the pod", "el nodo del pod"});
+    f("lag", &StaleEndpoint::lag, {"the deployment's endpoints-lag", "el endpoints-lag del deployment"});
+  }
+};
+
+/// Mark: a target has left several requests in a row unanswered while another one answered, and nothing can
+/// take it out of rotation.
+struct UncheckedTarget {
+  static constexpr std::string_view name = "unchecked-target";
+  static constexpr std::string_view spanish = "destino sin comprobar";
+  static constexpr std::string_view withholds = "not node.healthy, node.take-out";
+  static constexpr std::string_view settings = "health";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} keeps {target} in rotation, although it does not answer",
+                             "{node} mantiene a {target} en el reparto, aunque no responde"};
+  static constexpr Text because{"health checks and outlier detection are off",
+                                "las comprobaciones de salud y outlier-detection están desactivadas"};
+  NodeId target;
+  static void fields(Fields<UncheckedTarget>& f) {
+    f("target", &UncheckedTarget::target, {"the silent target", "el destino que no responde"});
   }
 };
 

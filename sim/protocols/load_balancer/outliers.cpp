@@ -4,6 +4,7 @@
 #include "sim/protocols/load_balancer/outliers.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/say.hpp"
 #include "sim/protocols/load_balancer/load_balancer.hpp"
@@ -63,7 +64,12 @@ void LoadBalancer::watch_for_outlier(Ctx& ctx, NodeId target, serving::Result re
   if (ejection.is_out || ejection.errors_in_a_row < settings->errors) return;
   const auto out =
       std::count_if(health_.begin(), health_.end(), [](const Health& h) { return h.ejection.is_out; });
-  if (!settings->allows_ejection(out, health_.size())) return;
+  if (!settings->allows_ejection(out, health_.size())) {
+    if (!std::exchange(ejection.was_denied, true))
+      ctx.mark(EjectionDenied{target, static_cast<std::uint32_t>(out),
+                              static_cast<std::uint32_t>(health_.size())});
+    return;
+  }
   ctx.mark(Ejects{target, ejection.errors_in_a_row});
   ejection = {.is_out = true, .since = ctx.now(), .times = ejection.times + 1};
   count_up(ctx);

@@ -39,6 +39,8 @@ struct Ejection {
   LocalTime since{};
   /// It is out for so many times the base time. Each quiet interval takes one away.
   std::uint32_t times = 0;
+  /// The limit has forbidden an ejection since the last one.
+  bool was_denied = false;
 };
 
 /// Mark: a target gets no more requests for a while.
@@ -73,6 +75,30 @@ struct EjectionEnds {
     f("target", &EjectionEnds::target,
       {"the target put back into rotation", "el destino devuelto al reparto"});
     f("time", &EjectionEnds::time, {"duration of the ejection", "duración de la expulsión"});
+  }
+};
+
+/// Mark: a target has enough errors for an ejection, but the limit forbids it. Marked once until its next
+/// ejection.
+struct EjectionDenied {
+  static constexpr std::string_view name = "ejection-denied";
+  static constexpr std::string_view spanish = "expulsión denegada";
+  static constexpr std::string_view withholds = "not node.healthy, node.ejects";
+  static constexpr std::string_view settings =
+      "outlier-detection.max-ejection-percent, outlier-detection.always-eject-one-host";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not eject {target}, despite its errors",
+                             "{node} no expulsa a {target}, pese a sus errores"};
+  static constexpr Text because{
+      "max-ejection-percent allows no ejection with {out} of {targets} targets out",
+      "max-ejection-percent no permite expulsarlo con {out} de {targets} destinos fuera"};
+  NodeId target;
+  std::uint32_t out = 0;
+  std::uint32_t targets = 0;
+  static void fields(Fields<EjectionDenied>& f) {
+    f("target", &EjectionDenied::target, {"the target that fails", "el destino que falla"});
+    f("out", &EjectionDenied::out, {"ejected targets", "destinos expulsados"});
+    f("targets", &EjectionDenied::targets, {"all targets", "todos los destinos"});
   }
 };
 

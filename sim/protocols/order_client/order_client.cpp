@@ -196,6 +196,7 @@ void OrderClient::on_message(Ctx& ctx, NodeId, const ordering::Receipt& receipt)
   Purchase* purchase = answered(ctx, receipt.order, kOrderStep, receipt.attempt);
   if (purchase == nullptr) return;
   ctx.measure(1, ctx.now() - purchase->began);
+  repeats_.add(false);
   spent_.micro_usd += purchase->amount.micro_usd;
   if (receipt.amount != purchase->amount) {
     ++misbilled_;
@@ -243,7 +244,11 @@ void OrderClient::unanswered(Ctx& ctx, std::uint64_t order) {
   given_up_.insert({order, ordered ? kOrderStep : purchase.step, purchase.tries});
   round_trip_.back_off(purchase.given);
   ctx.missing(asked, purchase.sent);
-  if (purchase.tries < ctx.config().tries) return ask(ctx, order, purchase);
+  if (purchase.tries < ctx.config().tries) {
+    if (ordered && repeats_.add(true) == resilience::Lately::Turn::begins)
+      ctx.mark(OrderRepeated{order, asked, purchase.given});
+    return ask(ctx, order, purchase);
+  }
   ctx.mark(GaveUp{order, asked, purchase.tries});
   if (ordered) abandoned_.insert(order);
   end(ctx, found, ordered ? Outcome::info : Outcome::fail);

@@ -84,6 +84,25 @@ struct SlowPage {
   static void fields(Fields<SlowPage>& f);
 };
 
+/// Mark: the client sends an order again, after 64 receipts without such a retry.
+struct OrderRepeated {
+  static constexpr std::string_view name = "order-repeated";
+  static constexpr std::string_view spanish = "pedido repetido";
+  static constexpr std::string_view settings = "timeout";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} sends order {order} again", "{node} vuelve a enviar el pedido {order}"};
+  static constexpr Text because{"no receipt arrived from {shop} within {given}",
+                                "no llegó ningún recibo de {shop} en {given}"};
+  std::uint64_t order = 0;
+  NodeId shop;
+  Duration given{0};
+  static void fields(Fields<OrderRepeated>& f) {
+    f("order", &OrderRepeated::order, {"the order number", "el número del pedido"});
+    f("shop", &OrderRepeated::shop, {"the shop that did not answer", "la tienda que no respondió"});
+    f("given", &OrderRepeated::given, {"how long the client waited", "cuánto esperó el cliente"});
+  }
+};
+
 struct OrderClient {
   static constexpr std::string_view name = "order-client";
   static constexpr Appearance appearance{NodeRole::client};
@@ -142,7 +161,7 @@ struct OrderClient {
   using Serves = List<ordering::Replies>;
   using Calls = List<ordering::Port>;
   using Commands = List<Buy>;
-  using Marks = List<GaveUp, Misbilled, Hasty, SlowPage>;
+  using Marks = List<GaveUp, Misbilled, Hasty, SlowPage, OrderRepeated>;
   enum class Timer : std::uint8_t { next, answer };
   static constexpr std::string_view timer_names[] = {"next", "answer"};
   static constexpr causes::Deadline deadlines[] = {{Timer::answer, "timeout"}};
@@ -226,7 +245,7 @@ struct OrderClient {
   std::uint64_t timeouts_ = 0;
   std::uint64_t needless_ = 0;
   std::uint64_t late_receipts_ = 0;
-  resilience::Lately hasty_{32, 4};
+  resilience::Lately hasty_{32, 4}, repeats_{1, 0};
   bool had_slow_page_ = false;
   Money spent_;
   /// For the badge: how long the last page took, and the bytes of all large answers.

@@ -126,4 +126,32 @@ struct Mended {
   }
 };
 
+/// Mark: the circuit breaker opens. A failed trial call does not repeat the mark.
+struct DependencySkipped {
+  static constexpr std::string_view name = "dependency-skipped";
+  static constexpr std::string_view spanish = "omite la dependencia";
+  static constexpr std::string_view withholds = "node.served";
+  static constexpr std::string_view settings = "breaker.max-failures, breaker.reset-timeout";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} stops calling its dependency, and answers with errors",
+                             "{node} deja de llamar al servicio del que depende y responde con errores"};
+  static constexpr Text because{
+      "its circuit breaker opens after {failures} failed {failures:call|calls in a row}",
+      "su circuit breaker se abre tras {failures} {failures:llamada fallida|llamadas fallidas seguidas}"};
+  std::uint32_t failures = 0;
+  static void fields(Fields<DependencySkipped>& f) {
+    f("failures", &DependencySkipped::failures, {"calls that failed in a row", "llamadas fallidas seguidas"});
+  }
+};
+
+struct DependencyCalled {
+  static constexpr std::string_view name = "dependency-called";
+  static constexpr std::string_view spanish = "usa la dependencia";
+  static constexpr std::string_view ends = "dependency-skipped";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} calls its dependency again",
+                             "{node} vuelve a llamar al servicio del que depende"};
+  static constexpr Text because{"a trial call has succeeded", "una llamada de prueba ha salido bien"};
+};
+
 }  // namespace netsplit

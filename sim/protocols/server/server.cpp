@@ -98,11 +98,8 @@ void Server::on_configured(Ctx& ctx) {
 
 void Server::on_message(Ctx& ctx, NodeId from, const serving::Request& request) {
   ctx.measure(4, requests());
-  ++round_.came;
-  if (request.again) {
-    ++round_.retries;
-    last_retry_ = ctx.cause();
-  }
+  retry_load_.note_arrival(request.again);
+  if (request.again) last_retry_ = ctx.cause();
   const Job job{from, request.number, ctx.now(), false, request.patience, request.again, ctx.cause()};
   if (admit(ctx, job)) return;
   if (!is_closing_) {
@@ -219,8 +216,9 @@ void Server::hear_dependency(Ctx& ctx, std::uint32_t worker, bool went_well, boo
   const Worker& asking = workers_[worker];
   if (const auto* settings = std::get_if<resilience::BreakerSettings>(&ctx.config().breaker)) {
     if (went_well) {
-      breaker_.succeed(asking.leave);
+      if (breaker_.succeed(asking.leave)) ctx.mark(DependencyCalled{});
     } else if (const auto wait = breaker_.fail(asking.leave, *settings, ctx.random())) {
+      if (asking.leave == Leave::given) ctx.mark(DependencySkipped{settings->max_failures});
       ctx.wrote(kBreaker);
       ctx.arm(Timer::breaker, *wait);
     }

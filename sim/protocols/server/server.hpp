@@ -13,6 +13,7 @@
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/resilience/circuit_breaker.hpp"
 #include "sim/protocols/resilience/lately.hpp"
+#include "sim/protocols/resilience/retry_load.hpp"
 #include "sim/protocols/server/marks.hpp"
 #include "sim/protocols/services/pods.hpp"
 #include "sim/protocols/services/serving.hpp"
@@ -69,7 +70,8 @@ struct Server {
 
   using Serves = List<serving::Port, serving::Replies>;
   using MayUse = List<Container>;
-  using Marks = List<Overload, Relief, TooLate, InTime, Metastable, Failing, Mended>;
+  using Marks = List<Overload, Relief, TooLate, InTime, Metastable, Failing, Mended, DependencySkipped,
+                     DependencyCalled>;
   enum class Timer : std::uint8_t { done, dependency, breaker };
   static constexpr std::string_view timer_names[] = {"service-done", "dependency", "breaker"};
   enum Awaited : std::uint8_t { kWorker };
@@ -157,14 +159,6 @@ struct Server {
     NodeId dependency = kNobody;
     resilience::CircuitBreaker::Leave leave{};
   };
-  /// What came and went while the last requests were served.
-  struct Round {
-    std::uint32_t served = 0;
-    std::uint32_t came = 0;
-    std::uint32_t retries = 0;
-    /// No work took longer than usual.
-    bool at_speed = true;
-  };
 
   /// False if there is no room.
   bool admit(Ctx& ctx, Job job);
@@ -227,7 +221,7 @@ struct Server {
   /// Requests that were served after their senders had given up.
   resilience::Lately late_{2, 0};
   std::uint64_t wasted_ = 0;
-  Round round_;
+  resilience::RetryLoad retry_load_;
   EventId last_retry_;
   bool metastable_ = false;
 };

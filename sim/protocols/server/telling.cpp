@@ -21,9 +21,6 @@ constexpr Text kUpkeep{
     "{1} requests arrived while it served {0} at its normal speed; {2} of them were retries",
     "llegaron {1} peticiones mientras atendía {0} a su ritmo normal; {2} de ellas eran reintentos"};
 
-/// Requests after which it looks whether it keeps up: enough that chance does not decide.
-constexpr std::uint32_t kRound = 100;
-
 }  // namespace
 
 void Server::tell_of_errors(Ctx& ctx) {
@@ -48,7 +45,7 @@ void Server::tell_of_dependency(Ctx& ctx, bool failed) {
 }
 
 void Server::tell_of_wait(Ctx& ctx, const Job& job, bool slowed) {
-  if (slowed) round_.at_speed = false;
+  if (slowed) retry_load_.note_slow_work();
   if (job.patience == Duration{0}) return;
   const Duration waited = ctx.now() - job.arrived;
   const bool in_vain = waited > job.patience;
@@ -64,20 +61,11 @@ void Server::tell_of_wait(Ctx& ctx, const Job& job, bool slowed) {
   ctx.mark(late, {.says = say(kSlowed, duration_text(job.patience)), .causes = {ctx.cause()}});
 }
 
-/// The sustaining effect of a metastable failure: without retries there would be room for all.
 void Server::tell_of_retries(Ctx& ctx) {
-  if (!late_.holds()) {
-    round_ = {};
-    return;
-  }
-  if (++round_.served < kRound) return;
-  const Round round = std::exchange(round_, {});
-  const bool has_room_for_new = round.came - round.retries <= round.served;
-  const bool falls_behind = 4 * round.came > 5 * round.served;
-  if (metastable_ || !round.at_speed || !has_room_for_new || !falls_behind) return;
-  metastable_ = true;
-  ctx.mark(Metastable{round.served, round.came, round.retries},
-           {.says = say(kUpkeep, round.served, round.came, round.retries), .causes = {last_retry_}});
+  const auto round = retry_load_.note_served(late_.holds());
+  if (!round || std::exchange(metastable_, true)) return;
+  ctx.mark(Metastable{round->served, round->came, round->retries},
+           {.says = say(kUpkeep, round->served, round->came, round->retries), .causes = {last_retry_}});
 }
 
 }  // namespace netsplit

@@ -48,12 +48,15 @@ void Service::start_call(Ctx& ctx, const OpenCall& call) {
   const auto scope = ctx.resume(number);
   Entry entry = Entry::entered;
   if (const auto* limits = std::get_if<resilience::BulkheadSettings>(&ctx.config().bulkhead)) {
-    entry = dependencies_[step_of(call).to[call.first]].bulkhead.enter(number, *limits);
+    Dependency& dependency = dependencies_[step_of(call).to[call.first]];
+    entry = dependency.bulkhead.enter(number, *limits);
     open.is_in_bulkhead = entry != Entry::refused;
     const causes::Which which{.peer = step_of(call).to[call.first]};
     if (entry == Entry::entered) ctx.take(kBulkhead, number, which).keep();
     else if (entry == Entry::refused) ctx.refuse(kBulkhead, which);
     else ctx.wait(kBulkhead, number, which);
+    if (dependency.bulkhead_refusals.add(entry == Entry::refused) == resilience::Lately::Turn::begins)
+      ctx.mark(BulkheadFull{which.peer, dependency.bulkhead.inside()});
   }
   if (entry == Entry::entered) attempt(ctx, number);
   // A call that fails at once ends in an event of its own, so that no handler recurses.
@@ -96,6 +99,7 @@ void Service::attempt(Ctx& ctx, std::uint64_t number) {
       requests_.send(ctx, ctx.config().transport, call.target,
                      serving::Request{next_, timeout, again, job.plan->called[call.step], job.request.key});
   if (timeout > Duration{0}) ctx.arm(Timer::call, timeout, About{next_});
+  call_retries_.send(ctx, call.attempts > 1, last_failure_);
 }
 
 void Service::on_message(Ctx& ctx, NodeId, const serving::Reply& reply) {
@@ -130,6 +134,8 @@ void Service::end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result
 void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result result) {
   using Turn = resilience::Lately::Turn;
   const bool has_failed = result != serving::Result::ok;
+  if (has_failed)
+    last_failure_ = {call.target, call.sent, call.has_reply ? ctx.cause() : kNoEvent, call.has_reply};
   const bool is_overload = result == serving::Result::refused && call.has_reply;
   const Turn turn =
       is_overload ? Turn::none : calls_fail_.try_emplace(call.target, 1, 0).first->second.add(has_failed);
@@ -150,7 +156,12 @@ void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result resul
   if (!has_failed || (is_overload && !ctx.config().breaker_counts_overload)) {
     if (breaker.succeed(call.leave)) ctx.mark(BreakerCloses{call.target});
   } else if (const auto wait = breaker.fail(call.leave, *settings, ctx.random())) {
-    if (call.leave == Passage::given) ctx.mark(BreakerOpens{call.target});
+    if (call.leave == Passage::given) {
+      failed_trials_.erase(call.target);
+      ctx.mark(BreakerOpens{call.target});
+    } else if (failed_trials_.insert(call.target).second) {
+      ctx.mark(BreakerStaysOpen{call.target, *wait});
+    }
     ctx.wrote(kBreaker, {.peer = call.target});
     ctx.arm(Timer::breaker, *wait, call.target);
   }

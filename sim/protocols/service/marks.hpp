@@ -1,10 +1,11 @@
 #pragma once
-// The marks of a service: overload, calls and statements that fail, an exhausted pool, circuit breakers and
-// the lease.
+// The marks of a service: overload, calls and statements that fail, retries, an exhausted pool, circuit
+// breakers and bulkheads.
 
 #include <cstdint>
 #include <string_view>
 
+#include "sim/base/time.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/protocols/services/sql.hpp"
 
@@ -169,7 +170,7 @@ struct BreakerOpens {
 struct BreakerCloses {
   static constexpr std::string_view name = "breaker-closes";
   static constexpr std::string_view spanish = "cierra el circuito";
-  static constexpr std::string_view ends = "breaker-opens";
+  static constexpr std::string_view ends = "breaker-opens, breaker-stays-open";
   static constexpr Text says{"{node} calls {target} again", "{node} vuelve a llamar a {target}"};
   static constexpr Text because{"a trial call has succeeded", "una llamada de prueba ha salido bien"};
   NodeId target;
@@ -187,6 +188,109 @@ struct UnknownOperation {
   NodeId client;
   static void fields(Fields<UnknownOperation>& f) {
     f("client", &UnknownOperation::client, {"the sender of the request", "el remitente de la petición"});
+  }
+};
+
+/// Mark: the service answers too late and falls behind, although it could serve all requests that are no
+/// retries.
+struct RetryOverload {
+  static constexpr std::string_view name = "retry-overload";
+  static constexpr std::string_view spanish = "sobrecarga por reintentos";
+  static constexpr std::string_view withholds = "not node.queue, not node.requests";
+  static constexpr std::string_view settings = "retry, queue";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"retries keep {node} overloaded",
+                             "los reintentos mantienen la sobrecarga de {node}"};
+  static constexpr Text because{
+      "they are {percent} % of its requests: {came} arrived while it served {served}",
+      "son el {percent} % de sus peticiones: llegaron {came} mientras atendía {served}"};
+  std::uint32_t served = 0;
+  std::uint32_t came = 0;
+  std::uint32_t percent = 0;
+  static void fields(Fields<RetryOverload>& f) {
+    f("served", &RetryOverload::served, {"requests served recently", "peticiones atendidas últimamente"});
+    f("came", &RetryOverload::came,
+      {"requests that arrived meanwhile", "peticiones que llegaron entretanto"});
+    f("percent", &RetryOverload::percent,
+      {"percentage of retries among them", "porcentaje de reintentos entre ellas"});
+  }
+};
+
+struct RetryOverloadEnds {
+  static constexpr std::string_view name = "retry-overload-ends";
+  static constexpr std::string_view spanish = "fin de la sobrecarga";
+  static constexpr std::string_view ends = "retry-overload";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} recovers from the retries", "{node} se recupera de los reintentos"};
+  static constexpr Text because{"none of its last 64 answers was late because of a queue",
+                                "ninguna de sus últimas 64 respuestas llegó tarde por esperar en una cola"};
+};
+
+/// Mark: 40 of the last 64 attempts were retries.
+struct CallStorm {
+  static constexpr std::string_view name = "call-retry-storm";
+  static constexpr std::string_view spanish = "llamadas repetidas";
+  static constexpr std::string_view settings = "retry, retry.attempts, breaker";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} sends more retries than first calls",
+                             "{node} envía más reintentos que llamadas nuevas"};
+  static constexpr Text because{"{target} does not answer in time", "{target} no responde a tiempo"};
+  NodeId target;
+  static void fields(Fields<CallStorm>& f) { f("target", &CallStorm::target, kTargetHelp); }
+};
+
+/// Mark: at most 8 of the last 64 attempts were retries.
+struct CallStormFades {
+  static constexpr std::string_view name = "call-retries-fade";
+  static constexpr std::string_view spanish = "menos llamadas repetidas";
+  static constexpr std::string_view ends = "call-retry-storm";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} retries few calls again", "{node} vuelve a reintentar pocas llamadas"};
+  static constexpr Text because{"at most 8 of its last 64 attempts were retries",
+                                "como mucho 8 de sus últimos 64 intentos fueron reintentos"};
+  std::uint64_t retries = 0;
+  static void fields(Fields<CallStormFades>& f) {
+    f("retries", &CallStormFades::retries,
+      {"retries since they outnumbered first calls", "reintentos desde que superaron a las llamadas nuevas"});
+  }
+};
+
+/// Mark: the first trial call since a breaker opened has failed.
+struct BreakerStaysOpen {
+  static constexpr std::string_view name = "breaker-stays-open";
+  static constexpr std::string_view spanish = "circuito aún abierto";
+  static constexpr std::string_view withholds = "node.breaker-closes";
+  static constexpr std::string_view settings = "breaker.reset-timeout";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} keeps its circuit breaker for {target} open",
+                             "{node} mantiene abierto su circuit breaker para {target}"};
+  static constexpr Text because{"the trial call failed, and the next one must wait {wait}",
+                                "la llamada de prueba falló, y la siguiente debe esperar {wait}"};
+  NodeId target;
+  Duration wait{0};
+  static void fields(Fields<BreakerStaysOpen>& f) {
+    f("target", &BreakerStaysOpen::target, kTargetHelp);
+    f("wait", &BreakerStaysOpen::wait,
+      {"time until the next trial call", "tiempo hasta la siguiente llamada de prueba"});
+  }
+};
+
+/// Mark: a bulkhead refuses a call, after it has accepted 64 in a row.
+struct BulkheadFull {
+  static constexpr std::string_view name = "bulkhead-full";
+  static constexpr std::string_view spanish = "bulkhead lleno";
+  static constexpr std::string_view withholds = "node.served";
+  static constexpr std::string_view settings = "bulkhead.max-concurrent-calls, bulkhead.max-waiting";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} begins to drop calls to {target}",
+                             "{node} empieza a descartar llamadas a {target}"};
+  static constexpr Text because{"its bulkhead is full, with {calls} {calls:call|calls} in progress",
+                                "su bulkhead está lleno, con {calls} {calls:llamada|llamadas} en curso"};
+  NodeId target;
+  std::uint32_t calls = 0;
+  static void fields(Fields<BulkheadFull>& f) {
+    f("target", &BulkheadFull::target, kTargetHelp);
+    f("calls", &BulkheadFull::calls, {"calls in progress", "llamadas en curso"});
   }
 };
 

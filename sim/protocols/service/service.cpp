@@ -87,6 +87,8 @@ void Service::on_message(Ctx& ctx, NodeId from, const serving::Request& request)
     ctx.decide(kOperations);
     return serving::reply(ctx, from, serving::Reply{request.number, serving::Result::failed});
   }
+  retry_load_.note_arrival(request.again);
+  if (request.again) last_retry_ = ctx.cause();
   if (is_closing_) ctx.decide(kClosing);
   if (is_closing_ || !has_room(ctx))
     return serving::reply(ctx, from, serving::Reply{request.number, serving::Result::refused});
@@ -189,7 +191,8 @@ void Service::advance(Ctx& ctx, JobId id) {
   const auto& step = job.plan->steps[job.step].does;
   if (const auto* work = std::get_if<Work>(&step)) {
     ++computing_;
-    const Duration takes = ctx.work(draw(work->takes, ctx.random().unit()));
+    const Duration usual = draw(work->takes, ctx.random().unit()), takes = ctx.work(usual);
+    if (takes > usual) retry_load_.note_slow_work();
     job.stopwatch.work(takes);
     const Duration done = processor(ctx).add(ctx.now(), takes);
     const auto scope = ctx.book(kProcessor, {done, takes});
@@ -237,6 +240,18 @@ void Service::finish(Ctx& ctx, JobId id) {
   }
   ++(!is_ok ? failed_ : job.is_declined ? declined_ : served_);
   serving::reply(ctx, job.client, serving::Reply{job.request.number, job.result});
+  if (is_ok) watch_retry_load(ctx, job);
+}
+
+void Service::watch_retry_load(Ctx& ctx, const Job& job) {
+  const Duration patience = job.request.patience;
+  // Without a queue here, the delay comes from a service that this one calls.
+  late_answers_.add(patience > Duration{0} && ctx.now() - job.arrived > patience && waiting() > 0);
+  if (!late_answers_.holds() && std::exchange(has_retry_overload_, false)) ctx.mark(RetryOverloadEnds{});
+  const auto round = retry_load_.note_served(late_answers_.holds());
+  if (!round || std::exchange(has_retry_overload_, true)) return;
+  const auto percent = static_cast<std::uint32_t>(std::uint64_t{100} * round->retries / round->came);
+  ctx.mark(RetryOverload{round->served, round->came, percent}, {.says = {}, .causes = {last_retry_}});
 }
 
 WorkQueue& Service::processor(Ctx& ctx) {

@@ -7,18 +7,21 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string_view>
 #include <vector>
 
 #include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/resilience/lately.hpp"
+#include "sim/protocols/resilience/retry_load.hpp"
 #include "sim/protocols/service/marks.hpp"
 #include "sim/protocols/service/operation.hpp"
 #include "sim/protocols/service/time_spent.hpp"
 #include "sim/protocols/services/lease.hpp"
 #include "sim/protocols/services/pods.hpp"
 #include "sim/protocols/services/processor.hpp"
+#include "sim/protocols/services/retrying.hpp"
 #include "sim/protocols/services/serving.hpp"
 #include "sim/protocols/services/sql.hpp"
 
@@ -46,7 +49,8 @@ struct Service {
   using MayUse = List<SharedProcessor, Container>;
   static constexpr bool may_delay_exit = true;
   using Marks = List<Overloaded, Relieved, CallsFail, CallsSucceed, QueryFails, Declines, PoolExhausted,
-                     PoolFree, BreakerOpens, BreakerCloses, UnknownOperation, CannotConnect>;
+                     PoolFree, BreakerOpens, BreakerCloses, UnknownOperation, CannotConnect, RetryOverload,
+                     RetryOverloadEnds, CallStorm, CallStormFades, BreakerStaysOpen, BulkheadFull>;
   enum class Timer : std::uint8_t {
     work,
     call,
@@ -209,6 +213,7 @@ struct Service {
   struct Dependency {
     std::uint64_t turn = 0;
     resilience::Bulkhead bulkhead;
+    resilience::Lately bulkhead_refusals{1, 0};
   };
   struct PooledConnection {
     /// `testing`: it was idle for long, and must answer before a job gets it.
@@ -244,6 +249,8 @@ struct Service {
   void finish(Ctx& ctx, JobId id);
   /// Returns whether there is room for another request, and marks when that changes.
   bool has_room(Ctx& ctx);
+  /// Counts a job that has succeeded, and marks when retries keep the service overloaded.
+  void watch_retry_load(Ctx& ctx, const Job& job);
   WorkQueue& processor(Ctx& ctx);
   /// Requests that wait for a worker, the processor, a connection or the lease.
   std::size_t waiting() const;
@@ -305,6 +312,10 @@ struct Service {
   std::map<NodeId, resilience::CircuitBreaker> breakers_;
   /// By target, for the marks.
   std::map<NodeId, resilience::Lately> calls_fail_;
+  /// The targets whose open breaker has seen a trial call fail.
+  std::set<NodeId> failed_trials_;
+  serving::Failure last_failure_;
+  serving::BasicRetryWatch<CallStorm, CallStormFades> call_retries_;
   serving::RequestConnections requests_;
   std::map<NodeId, Pool> pools_;
   std::map<std::uint32_t, PooledConnection> connections_;
@@ -325,6 +336,12 @@ struct Service {
   /// The value of `refused_` when the last overload began.
   std::uint64_t refused_before_ = 0;
   resilience::Lately refusals_{1, 0}, declines_{1, 0}, queries_fail_{1, 0}, pool_waits_{48, 0};
+  /// Answers after their client's timeout, while other requests waited.
+  resilience::Lately late_answers_{2, 0};
+  resilience::RetryLoad retry_load_;
+  /// The arrival of the last retry.
+  EventId last_retry_;
+  bool has_retry_overload_ = false;
   bool has_marked_unknown_ = false, uses_lease_ = false, is_closing_ = false;
   std::uint64_t places_ = 0;
 };

@@ -92,6 +92,8 @@ struct Endpoints {
   static constexpr MessageLook look = kRoutineMessage;
   static constexpr std::string_view spanish = "una lista de destinos|listas de destinos";
   NodeSet all, ready;
+  /// The deployment's endpoints-lag. Only marks read it, so it adds no bytes.
+  Duration lag{0};
   std::size_t wire_bytes() const { return 8 + 4 * ready.size(); }
 };
 struct EndpointWatch {

@@ -9,6 +9,7 @@
 #include "sim/base/say.hpp"
 #include "sim/node/fields.hpp"
 #include "sim/protocols/resilience/lately.hpp"
+#include "sim/protocols/resilience/retry_budget.hpp"
 
 namespace netsplit::serving {
 
@@ -61,6 +62,18 @@ struct StackedRetries {
   }
 };
 
+/// Mark: the budget forbids a retry, after 64 new requests without such a case.
+struct BudgetSpent {
+  static constexpr std::string_view name = "retry-budget-spent";
+  static constexpr std::string_view spanish = "sin presupuesto";
+  static constexpr std::string_view withholds = "node.retried";
+  static constexpr std::string_view settings = "retry-budget.reserve";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not retry a failed request",
+                             "{node} no reintenta una petición fallida"};
+  static constexpr Text because{"its retry budget is used up", "ha agotado su presupuesto de reintentos"};
+};
+
 /// Why a request did not go well, as far as who sent it knows.
 struct Failure {
   NodeId target = kNobody;
@@ -82,8 +95,10 @@ void tell(Ctx& ctx, const M& mark, const Failure& failure) {
   ctx.mark(mark);
 }
 
-/// Tells when retries outnumber first requests. A value.
-class RetryWatch {
+/// Tells when retries outnumber first requests. A value. `Storm` and `Fade` have the fields of RetryStorm and
+/// RetriesFade.
+template <class Storm, class Fade>
+class BasicRetryWatch {
  public:
   /// A request is sent. `last`: why it, or an earlier one, is a retry.
   template <class Ctx>
@@ -93,9 +108,9 @@ class RetryWatch {
     const Turn turn = storm_.add(again);
     if (turn == Turn::begins) {
       begun_ = ctx.cause();
-      tell(ctx, RetryStorm{last.target}, last);
+      tell(ctx, Storm{last.target}, last);
     }
-    if (turn == Turn::ends) ctx.mark(RetriesFade{retries_});
+    if (turn == Turn::ends) ctx.mark(Fade{retries_});
     if (!storm_.holds()) retries_ = 0;
   }
 
@@ -106,6 +121,28 @@ class RetryWatch {
   resilience::Lately storm_{40, 8};
   EventId begun_ = kNoEvent;
   std::uint64_t retries_ = 0;
+};
+using RetryWatch = BasicRetryWatch<RetryStorm, RetriesFade>;
+
+/// A retry budget that marks when it begins to forbid retries. A value.
+class MarkedBudget {
+ public:
+  /// Call it for each new request.
+  void earn(const resilience::BudgetSettings& settings) {
+    budget_.earn(settings);
+    refusals_.add(false);
+  }
+  /// Takes a retry. Returns false if none is left.
+  template <class Ctx>
+  bool spend(Ctx& ctx, const resilience::BudgetSettings& settings) {
+    if (budget_.spend(settings)) return true;
+    if (refusals_.add(true) == resilience::Lately::Turn::begins) ctx.mark(BudgetSpent{});
+    return false;
+  }
+
+ private:
+  resilience::RetryBudget budget_;
+  resilience::Lately refusals_{1, 0};
 };
 
 }  // namespace netsplit::serving
