@@ -5,6 +5,7 @@
 #include "sim/base/node_names.hpp"
 #include "sim/node/withheld.hpp"
 #include "sim/programs/check.hpp"
+#include "sim/programs/remedies.hpp"
 #include "sim/programs/stacking.hpp"
 
 namespace netsplit::programs {
@@ -118,7 +119,8 @@ void add_marks(const Line& declaration, Declared& declared, ProtocolInfo& info) 
                           .because = sentence_with_gaps(part_of(mark, "because"), name, schema),
                           .fields = schema.fields,
                           .ends = user_text(part_of(mark, "ends")).en,
-                          .withholds = user_text(part_of(mark, "withholds")).en});
+                          .withholds = user_text(part_of(mark, "withholds")).en,
+                          .settings = read_settings(name, mark, declared.params)});
     if (!read_withheld(info.marks.back())) reject(kBadWithheld, name);
   }
 }
@@ -209,8 +211,9 @@ Value observed_value(const FieldInfo& field, const FieldValue& value) {
 ProtocolInfo declared_protocol(const std::shared_ptr<Program>& program, const Registry& others,
                                const std::shared_ptr<Program>& check) {
   const Line& declaration = program->declaration();
-  Declared declared{program, Schema(parameters_of(declaration)), Schema(part_of(declaration, "fields")),
-                    names_at(declaration, "messages"), names_at(declaration, "timers")};
+  Declared declared{program, parameter_schema(parameters_of(declaration)),
+                    Schema(part_of(declaration, "fields")), names_at(declaration, "messages"),
+                    names_at(declaration, "timers")};
   refuse_collections(declared.params);
   declared.check = check;
   declared.check_sees_messages = check && part_of(check->declaration(), "sees-messages") == true;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/base/fingerprint.hpp"
+#include "sim/programs/remedies.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/run/whereabouts.hpp"
 
@@ -62,7 +63,7 @@ class ProgramStrategy final : public AnyStrategy::Held {
       : program_(program),
         name_(lasting_text(program->declaration().at("name")).en),
         help_(lasting_text(part_of(program->declaration(), "about"))),
-        schema_(std::make_shared<const Schema>(part_of(program->declaration(), "params"))),
+        schema_(std::make_shared<const Schema>(parameter_schema(part_of(program->declaration(), "params")))),
         values_(schema_->defaults) {}
 
   std::shared_ptr<Held> copy() const override { return std::make_shared<ProgramStrategy>(*this); }

@@ -394,6 +394,12 @@ public final class Netsplit {
       keys.put("help", text);
       return this;
     }
+
+    /** Lets `why` change a parameter. Write "raise", "lower", "either", or a List of values. */
+    public Variable remedy(Object change) {
+      keys.put("remedy", change);
+      return this;
+    }
   }
 
   /** A declared mark, command, invariant or part of a badge. */

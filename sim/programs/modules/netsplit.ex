@@ -179,6 +179,7 @@ defmodule Netsplit.Server do
           with_fields.(mark)
           |> Map.update(:ends, nil, &hyphens/1)
           |> Map.replace_lazy(:withholds, &hyphens/1)
+          |> Map.replace_lazy(:settings, &hyphens/1)
         end),
       invariants: named(d.invariants, &Map.new/1),
       commands: named(d.commands, with_fields)
@@ -188,7 +189,7 @@ defmodule Netsplit.Server do
   defp named(entries, convert), do: Enum.map(entries, fn {k, v} -> {String.to_atom(hyphens(k)), convert.(v)} end)
   defp schema(entries), do: named(entries, &entry/1)
   defp entry(type) when is_atom(type), do: %{type: type}
-  defp entry(tuple) when is_tuple(tuple), do: Map.new(Enum.zip([:type, :default, :help], Tuple.to_list(tuple)))
+  defp entry(tuple) when is_tuple(tuple), do: Map.new(Enum.zip([:type, :default, :help, :remedy], Tuple.to_list(tuple)))
   defp entry(other), do: raise(ArgumentError, "write :type or {:type, default}, not #{inspect(other)}")
 
   defp serve(%{port: port} = server, lives, begun) do

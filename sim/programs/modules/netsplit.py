@@ -37,9 +37,10 @@ class _Declared(NamedTuple):
     entry: Json
 
 
-def param(kind: str, default: object = None, help: Text = "") -> Any:
-    """Declares a parameter, which scenarios and --set can change."""
-    return _Declared("params", {"type": kind, "default": default, "help": help})
+def param(kind: str, default: object = None, help: Text = "", remedy: str | list[Any] | None = None) -> Any:
+    """Declares a parameter, which scenarios and --set can change. `remedy` is "raise", "lower", "either" or a list of values."""
+    entry = {"type": kind, "default": default, "help": help}
+    return _Declared("params", entry if remedy is None else {**entry, "remedy": remedy})
 
 
 def field(kind: str, default: object = None, help: Text = "") -> Any:
@@ -47,10 +48,13 @@ def field(kind: str, default: object = None, help: Text = "") -> Any:
     return _Declared("fields", {"type": kind, "default": default, "help": help})
 
 
-def mark(says: Text, because: Text = "", ends: str = "", withholds: str = "", **fields: str) -> Json:
+def mark(says: Text, because: Text = "", ends: str = "", withholds: str = "", settings: str = "", **fields: str) -> Json:
     """Declares an entry of Node.marks."""
+    if settings in (*_ZEROS, "integer", "decimal", "duration"):  # The mark has a field with this name.
+        fields, settings = {**fields, "settings": settings}, ""
     entry = {"says": says, "because": because, "ends": _hyphens(ends), "fields": _hyphen_keys(fields)}
-    return {**entry, "withholds": _hyphens(withholds)} if withholds else entry
+    optional = {"withholds": withholds, "settings": settings}
+    return {**entry, **{key: _hyphens(names) for key, names in optional.items() if names}}
 
 
 def command(help: Text = "", **fields: str) -> Json:
