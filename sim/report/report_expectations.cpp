@@ -10,6 +10,7 @@
 #include "sim/causes/violating_operation.hpp"
 #include "sim/causes/why_two_holders.hpp"
 #include "sim/report/expectation_notes.hpp"
+#include "sim/report/idle_fault.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/setup/field_text.hpp"
@@ -50,6 +51,8 @@ constexpr Text kUnreachedNeverEnded{"not tested: the run ended before its deadli
 constexpr Text kUnreachedRuledOut{"not tested: «{}» has a probability, and does not happen with this seed",
                                   "sin probar: «{}» tiene una probabilidad, y con esta semilla no ocurre"};
 constexpr Text kUnreachedFault{"not tested: «{}» had no effect", "sin probar: «{}» no tuvo efecto"};
+constexpr Text kUnreachedFaultLater{"it began at {}, after the time of this expectation",
+                                    "empezó a los {}, después del plazo de esta expectativa"};
 constexpr Text kUnreachedNothingMeasured{"not tested: nothing was measured", "sin probar: no se midió nada"};
 constexpr Text kUnreachedNothingSucceeded{"not tested: no operation succeeded",
                                           "sin probar: ninguna operación tuvo éxito"};
@@ -135,16 +138,27 @@ UserText reading_text(const Finding& reading, const Claim& claim, const Blueprin
   return say(value_sentence(*reading.value, value, claim, blueprint), reading.text, value);
 }
 
-UserText unreached_text(const Judgement& judgement, const Blueprint& blueprint) {
+UserText idle_fault_text(const Judgement& judgement, const Simulation& simulation) {
+  const Blueprint& blueprint = simulation.blueprint();
+  const UserText title = fault_title(judgement.fault, blueprint);
+  if (is_ruled_out(judgement.fault, blueprint)) return say(kUnreachedRuledOut, title);
+  const Receipt& receipt = simulation.receipts()[judgement.fault.index()];
+  const bool began_later = receipt.begun != 0 && judgement.closed && receipt.first_begin > *judgement.closed;
+  return with_because(say(kUnreachedFault, title),
+                      began_later ? say(kUnreachedFaultLater, both(receipt.first_begin - kStart))
+                                  : idle_reason(judgement.fault, simulation));
+}
+
+UserText unreached_text(const Simulation& simulation, std::size_t index) {
+  const Judgement& judgement = simulation.judge().judgements()[index];
   switch (judgement.unreached) {
     case Unreached::no: return {};
     case Unreached::never_began: return say(kUnreachedNeverBegan);
     case Unreached::began_too_late: return say(kUnreachedBeganTooLate);
     case Unreached::never_ended: return say(kUnreachedNeverEnded);
-    case Unreached::fault_without_effect:
-      return say(is_ruled_out(judgement.fault, blueprint) ? kUnreachedRuledOut : kUnreachedFault,
-                 fault_title(judgement.fault, blueprint));
-    case Unreached::nothing_measured: return say(kUnreachedNothingMeasured);
+    case Unreached::fault_without_effect: return idle_fault_text(judgement, simulation);
+    case Unreached::nothing_measured:
+      return with_because(say(kUnreachedNothingMeasured), unmeasured_reason(index, simulation));
     case Unreached::nothing_succeeded: return say(kUnreachedNothingSucceeded);
   }
   return {};
@@ -167,7 +181,7 @@ void describe_failure(const Simulation& simulation, std::size_t index, RunReport
   const Blueprint& blueprint = simulation.blueprint();
   const Judgement& judgement = row.judgement;
   if (judgement.verdict == Verdict::not_reached) {
-    row.first = unreached_text(judgement, blueprint);
+    row.first = unreached_text(simulation, index);
     return;
   }
   if (const Offence offence = offence_in(simulation, index); offence.operation != nullptr) {

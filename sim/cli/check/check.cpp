@@ -25,6 +25,7 @@
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/explain/former_defaults.hpp"
 #include "sim/report/expectation_notes.hpp"
+#include "sim/report/idle_fault.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/warnings/advice.hpp"
 #include "sim/report/warnings/model_check.hpp"
@@ -273,7 +274,9 @@ class Checker {
     for (const Receipt& receipt : simulation.receipts())
       if (strict_ && !receipt.touched() && !is_ruled_out(receipt.fault, blueprint)) {
         const std::string title = printable(fault_title(receipt.fault, blueprint).in(language));
-        add(format(language, kCheckUntouched, title), format(language, kCheckIdleFault, title));
+        const UserText reason = idle_reason(receipt.fault, simulation);
+        add(with_because(say(kCheckUntouched, title), reason).in(language),
+            with_because(say(kCheckIdleFault, title), reason).in(language));
       }
     for (const UserText& warning : run_warnings(simulation)) {
       const std::string text = printable(warning.in(language));

@@ -19,6 +19,7 @@
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/explain/explainer.hpp"
 #include "sim/explain/former_defaults.hpp"
+#include "sim/report/idle_fault.hpp"
 #include "sim/report/numbers/chart.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/report_json.hpp"
@@ -66,14 +67,15 @@ TextOptions text_options(const Arguments& arguments, const Terminal& terminal) {
 }
 
 /// Prints each reason why it does not.
-bool passes_strict(const Blueprint& blueprint, const RunReport& report, const Terminal& terminal) {
+bool passes_strict(const Simulation& simulation, const RunReport& report, const Terminal& terminal) {
   for (const RunReport::Fault& fault : report.faults)
     if (!fault.ruled_out && !fault.receipt.touched())
-      complain(terminal,
-               format(terminal.language, kRunIdleFault, printable(fault.title.in(terminal.language))));
+      complain(terminal, printable(with_because(say(kRunIdleFault, fault.title),
+                                                idle_reason(fault.receipt.fault, simulation))
+                                       .in(terminal.language)));
   for (const UserText& warning : report.warnings)
     complain(terminal, "--strict: " + printable(plain_names(warning.in(terminal.language))));
-  const std::size_t mistakes = check_model(blueprint).count();
+  const std::size_t mistakes = check_model(simulation.blueprint()).count();
   if (mistakes != 0)
     complain(terminal, "--strict: " + format(terminal.language, sentence::model_warnings, mistakes));
   return !report.has_idle_fault() && report.warnings.empty() && mistakes == 0;
@@ -145,7 +147,7 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   if (has_text && arguments.has("--legend")) print(terminal, "\n" + legend_text(terminal.language));
 
   if (signal != 0) return exit_code::interrupted(signal);
-  if (arguments.has("--strict") && !passes_strict(*blueprint, report, terminal))
+  if (arguments.has("--strict") && !passes_strict(explainer.simulation(), report, terminal))
     return exit_code::not_as_stated;
   return report.all_as_stated() ? exit_code::as_stated : exit_code::not_as_stated;
 }
