@@ -24,11 +24,9 @@ constexpr Text kGapUnsent{"Gap: the run does not record why no node sent the wri
                           "Laguna: no consta por qué ningún nodo envió la escritura."};
 constexpr Text kGapSmallShare{"Gap: the recorded causes explain only {} of this number.",
                               "Laguna: las causas registradas solo explican el {} de este número."};
-constexpr Text kGapUnrecorded{
-    "The run is too long, so causes were recorded only {}.",
-    "La ejecución es demasiado larga, así que solo se registraron las causas {}."};
+constexpr Text kGapUnrecorded{"The run is too long, so causes were recorded only {}.",
+                              "La ejecución es demasiado larga, así que solo se registraron las causas {}."};
 constexpr Text kOtherCauses{"{0}: {1} other {1:cause|causes}", "{0}: {1:otra causa|otras {1} causas}"};
-
 
 constexpr std::array kEndWords{"bottleneck", "circle",   "condition",  "lost",       "down",
                                "transit",    "work",     "timer",      "tampered",   "connection",
@@ -392,6 +390,16 @@ class Analyst {
   std::set<RowId> listed_;
 };
 
+/// Beside a refusal, the paths of a number count only if they end at a bottleneck.
+void add_bottleneck(Analysis& result, const JudgedExpectation& judged, const Shortfall& shortfall,
+                    const Confirmed& confirmed) {
+  Analysis paths;
+  Analyst(judged.simulation, judged.story, confirmed, paths).analyse(shortfall, judged.index);
+  if (paths.reason.empty() || paths.groups.front().end != kEndWords.front()) return;
+  paths.chain = std::move(result.chain);
+  result = std::move(paths);
+}
+
 }  // namespace
 
 Analysis analyse(const Simulation& simulation, const Story& story, std::size_t expectation,
@@ -407,7 +415,7 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
   if (has_witness && !is_refused && judgement.witness->event == kNoEvent && !result.chain.steps.empty() &&
       !may_blame(result.chain.steps.back().fault, &confirmed.needed))
     result.chain = why_kept(std::move(result.chain), simulation, story, judgement.witness->time);
-  if (has_witness && result.chain.start == WhyChain::Start::event && story.graph() != nullptr) {
+  if (has_witness && story.graph() != nullptr) {
     auto shortfall = shortfall_of(simulation, *story.graph(), expectation);
     // A field of a node that is down reads 0.
     if (shortfall && !shortfall->nodes.empty() && !result.chain.steps.empty() &&
@@ -417,16 +425,18 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
           return trouble != nullptr && trouble->kind != Trouble::Kind::paused;
         }))
       shortfall.reset();
-    Analyst(simulation, story, confirmed, result).analyse(shortfall, expectation);
+    if (result.chain.start == WhyChain::Start::event)
+      Analyst(simulation, story, confirmed, result).analyse(shortfall, expectation);
+    else if (shortfall) add_bottleneck(result, {simulation, story, expectation}, *shortfall, confirmed);
   }
   if (confirmed.deadline && judgement.witness && story.graph() != nullptr)
     Analyst(simulation, story, confirmed, result)
         .analyse_lateness(judgement.witness->event, *confirmed.deadline);
   // A state that began before its time, and without a fault, may last for another reason.
-  if (WhyChain& chain = result.chain;
-      has_witness && judgement.witness->event == kNoEvent && chain.start == WhyChain::Start::event &&
-      !chain.steps.empty() && chain.steps.front().time < judgement.opened.value_or(kStart) &&
-      chain.faults_besides.empty() && chain.steps.back().fault == kNoFault)
+  if (WhyChain& chain = result.chain; has_witness && judgement.witness->event == kNoEvent &&
+                                      chain.start == WhyChain::Start::event && !chain.steps.empty() &&
+                                      chain.steps.front().time < judgement.opened.value_or(kStart) &&
+                                      chain.faults_besides.empty() && chain.steps.back().fault == kNoFault)
     chain.is_only_meanwhile = true;
   if (!withheld.holder.steps.empty() && result.reason.empty() &&
       (result.chain.steps.empty() || result.chain.is_only_meanwhile))

@@ -99,8 +99,8 @@ void finish_with_chain(Analysis& result, const JudgedExpectation& judged, const 
     return;
   }
   if (!has_failed && confirmed.needed.empty()) return;
-  if (chain.is_only_meanwhile || (chain.is_unmarked && chain.steps.size() == 1 &&
-                                  chain.steps.front().fault == kNoFault))
+  if (chain.is_only_meanwhile ||
+      (chain.is_unmarked && chain.steps.size() == 1 && chain.steps.front().fault == kNoFault))
     result.gaps.push_back({"unchanged", say(chain.is_only_meanwhile ? kGapUnchanged : kGapUnlinked)});
   if (has_failed && result.groups.empty() && judgement.witness &&
       ends_in_past_trouble(chain, story, judgement.witness->time)) {

@@ -71,9 +71,11 @@ constexpr Text kQueueLoad{
 constexpr Text kMeanLoad{
     "A job holds the bottleneck for {0} on average. Over the whole run, {1} jobs arrive per second.",
     "Cada trabajo ocupa el cuello de botella {0} de media. En toda la ejecución llegan {1} trabajos por segundo."};
-constexpr Text kUsedBy{"The time of the bottleneck goes to {}.", "El tiempo del cuello de botella lo consume {}."};
+constexpr Text kUsedBy{"The time of the bottleneck goes to {}.",
+                       "El tiempo del cuello de botella lo consume {}."};
 constexpr Text kWorkOf{"{0} on {1}", "{0} en {1}"};
-constexpr Text kRetries{"Retries are {} of the work at the bottleneck.", "Los reintentos son el {} del trabajo del cuello de botella."};
+constexpr Text kRetries{"Retries are {} of the work at the bottleneck.",
+                        "Los reintentos son el {} del trabajo del cuello de botella."};
 constexpr Text kGapInHandler{"Gap: {0} does not record what became of the work in {1}.",
                              "Laguna: {0} no registra qué fue del trabajo en {1}."};
 constexpr Text kGapInWait{"Gap: nothing records why {} was not available.",

@@ -23,7 +23,8 @@ class PathText {
   // path_text.cpp: rows
 
   /// The events that led to a line of the trace at `until`, with the beginnings of these steps.
-  std::vector<Analysis::Event> events(const Cause& cause, const std::vector<FaultId>& steps, SimTime until) const;
+  std::vector<Analysis::Event> events(const Cause& cause, const std::vector<FaultId>& steps,
+                                      SimTime until) const;
   /// Follows a length of time: "waiting for a worker at db".
   UserText place(const Span& span) const;
   UserText place(const TimePart& part) const;

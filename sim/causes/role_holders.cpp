@@ -101,10 +101,9 @@ WhyChain RoleHolders::why_deciders_are_down(const std::vector<FaultId>* to_blame
     return {};
   chain.start = WhyChain::Start::refusal;
   chain.verdict = say(kDecidersAreDown, listed(deciders), deciders.size(), state->name);
-  chain.steps.insert(chain.steps.begin(), {.sentence = chain.verdict,
-                                           .time = wanted_.until,
-                                           .event = chain.verdict,
-                                           .is_own_event = true});
+  chain.steps.insert(
+      chain.steps.begin(),
+      {.sentence = chain.verdict, .time = wanted_.until, .event = chain.verdict, .is_own_event = true});
   return chain;
 }
 
@@ -120,7 +119,8 @@ std::pair<WhyChain, SimTime> RoleHolders::other_holder(SimTime last_step) const 
       const UserText has = say(kHasRole, name_in_sentence(node, blueprint_), state.name);
       WhyChain chain = is_new ? why_turn(simulation_, story_, {took.at, took.event, node}) : WhyChain{};
       if (chain.steps.empty())
-        chain.steps.push_back({.sentence = has, .brief = has, .time = took.at, .event = has, .is_own_event = true});
+        chain.steps.push_back(
+            {.sentence = has, .brief = has, .time = took.at, .event = has, .is_own_event = true});
       chain.start = WhyChain::Start::partial_refusal;
       return {std::move(chain), took.at};
     }

@@ -250,7 +250,17 @@ UserText words_of(const Trouble& trouble, const Blueprint& blueprint) {
 }
 
 UserText silence_in_brief(const Absence& a, const Story& story, const Blueprint& blueprint, bool is_counted) {
-  if (const Trouble* trouble = story.trouble_behind(a)) return words_of(*trouble, blueprint);
+  if (const Trouble* trouble = story.trouble_behind(a)) {
+    constexpr Text kFormerAddress{"{0} still sends to the former address of {1}",
+                                  "{0} sigue enviando a la dirección anterior de {1}"};
+    // The receiver is back under a new name, and a message from before its return still waits.
+    const bool is_stale = trouble->node == a.to && trouble->by.index() < blueprint.steps.size() &&
+                          renames_nodes(blueprint.step(trouble->by).verb) && trouble->end < a.noticed &&
+                          a.count != 0 && a.first_sent < trouble->end;
+    return is_stale
+               ? say(kFormerAddress, name_in_sentence(a.from, blueprint), name_in_sentence(a.to, blueprint))
+               : words_of(*trouble, blueprint);
+  }
   if (a.disturbance) {
     constexpr Text kWords[] = {kClockChanged, kParameterChanged, kSlowed, kBusy};
     return say(kWords[static_cast<std::size_t>(a.disturbance->kind)],

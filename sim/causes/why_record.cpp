@@ -124,8 +124,9 @@ class RecordCauses::Repetition final : public Observer, private causes::Listener
  private:
   void add_path(WhyChain& chain) const {
     causes::Walker walker(original_, story_, recorder_.graph());
-    causes::Cause cause = row_ == causes::kNoRow ? causes::Cause{}
-                                                 : walker.history_of(row_, story_.position_of(wanted_.behind));
+    causes::Cause cause = row_ == causes::kNoRow
+                              ? causes::Cause{}
+                              : walker.history_of(row_, story_.position_of(wanted_.behind));
     // The record has its own sentence. That of a lost message's row adds the fate.
     std::erase_if(cause.stages, [&](const causes::Stage& stage) {
       return stage.span.row == row_ && walker.at(row_).record == wanted_.kind &&

@@ -92,7 +92,8 @@ void add_other_holder(const Simulation& simulation, const Story& story, const No
   for (std::size_t i = story.marks().size(); i-- > 0;) {
     const ToldMark& mark = story.marks()[i];
     if (mark.time > until || mark.node == told.node || !contains(holders, mark.node) ||
-        name_of(mark) != name_of(told)) continue;
+        name_of(mark) != name_of(told))
+      continue;
     chain.also.push_back(why_mark(simulation, story, static_cast<std::uint32_t>(i)));
     const ToldMark &first = i < chain.mark ? mark : told, &second = i < chain.mark ? told : mark;
     add_crash_between(first, second, story, blueprint, to_blame, chain);

@@ -17,7 +17,8 @@ std::vector<FaultId> disturbing_steps(const Simulation& simulation, const std::v
 
 CalmRun::CalmRun(const Simulation& simulation, const std::vector<FaultId>& left_out)
     : run_(without_all(simulation, left_out), false) {
-  for (const FaultId step : left_out) from_ = std::min(from_, simulation.receipts()[step.index()].first_begin);
+  for (const FaultId step : left_out)
+    from_ = std::min(from_, simulation.receipts()[step.index()].first_begin);
   run_.observe(*this);
 }
 

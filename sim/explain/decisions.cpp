@@ -24,7 +24,16 @@ constexpr Text kWaitOfLine{"after {0}; {1}", "tras {0}; {1}"};
 constexpr std::size_t kMostNodesOfStep = 16;
 
 /// The order in which lines get their places.
-enum class Priority : std::uint8_t { cause, on_chain, refusal, fault, decision, effect, other_nodes, routine };
+enum class Priority : std::uint8_t {
+  cause,
+  on_chain,
+  refusal,
+  fault,
+  decision,
+  effect,
+  other_nodes,
+  routine
+};
 
 struct Candidate {
   AnswerStep step;
@@ -169,8 +178,9 @@ class DecisionList {
     else one.priority = begins ? Priority::decision : Priority::effect;
     for (const NodeId node : simulation_.receipts()[line.fault.index()].nodes) add_node(one.step, node);
     if (one.step.nodes.empty() && line.fault.index() < blueprint_.steps.size())
-      for (const NodeSet& side : named_sides(line.fault, story_.occurrence_of(line.fault, line.time), blueprint_)
-                                     .value_or(std::vector<NodeSet>{}))
+      for (const NodeSet& side :
+           named_sides(line.fault, story_.occurrence_of(line.fault, line.time), blueprint_)
+               .value_or(std::vector<NodeSet>{}))
         for (const NodeId node : side) add_node(one.step, node);
     for (const FaultMoment& moment : story_.moments())
       if (begins && moment.fault == line.fault && moment.time == line.time &&
@@ -242,18 +252,22 @@ class DecisionList {
     Candidate* quoted = nullptr;
     for (auto& [place, one] : candidates_) {
       if (one.repetitions != 0)
-        one.step.says = with_remark(one.step.says, one.repeats_exactly
-                                                       ? say(kSameLineAgain, one.repetitions + 1)
-                                                       : say(kSimilarLines, one.repetitions));
+        one.step.says =
+            with_remark(one.step.says, one.repeats_exactly ? say(kSameLineAgain, one.repetitions + 1)
+                                                           : say(kSimilarLines, one.repetitions));
       ranked.push_back(&one);
-      if (one.step.is_highlighted && (quoted == nullptr || one.weight >= quoted->weight)) quoted = &one;
+      // Of equal lines, the chain's last one is nearest to the result, and the first refusal to its cause.
+      const bool wins_ties = one.priority != Priority::refusal;
+      if (one.step.is_highlighted && (quoted == nullptr || one.weight + int{wins_ties} > quoted->weight))
+        quoted = &one;
     }
     std::ranges::stable_sort(ranked, {},
                              [&](const Candidate* one) { return std::pair(one != quoted, one->priority); });
     ranked.resize(std::min(ranked.size(), kMostAnswerSteps));
     Decisions decisions{.quoted = quoted == nullptr ? UserText{} : quoted->step.says};
     for (auto& [place, one] : candidates_)
-      (std::ranges::count(ranked, &one) != 0 ? decisions.listed : decisions.rest).push_back(std::move(one.step));
+      (std::ranges::count(ranked, &one) != 0 ? decisions.listed : decisions.rest)
+          .push_back(std::move(one.step));
     return decisions;
   }
 

@@ -78,7 +78,8 @@ bool DurationStudy::play(const std::function<bool()>& keep_going) {
       if (const auto change = playing_ ? std::nullopt
                                        : suspect.parameter.with_number(std::max<std::int64_t>(
                                              1, suspect.start / (is_second_run_ ? 2 : 4))))
-        if (auto changed = changed_blueprint(scenario_with(blueprint_, change->sets), blueprint_, blueprint_.seed))
+        if (auto changed =
+                changed_blueprint(scenario_with(blueprint_, change->sets), blueprint_, blueprint_.seed))
           playing_.emplace(std::move(changed), true, StoryLimits{});
       if (playing_ && !playing_->play(keep_going)) return false;
       passes = playing_ && shortens(suspect);
@@ -163,14 +164,18 @@ void DurationStudy::add_to(Explanation& answer) const {
   const auto is_named = [&](const causes::DurationPart& part) {
     constexpr std::int64_t kLongShare = 5;
     return kLongShare * part.time < group.took || part.says.empty() ||
-           (!part.settings.empty() && std::ranges::any_of(answer.steps, [&](const AnswerStep& step) {
-             const auto* const line = std::get_if<MarkLine>(&step.subject);
-             return line != nullptr && std::ranges::count(line->marks, part.mark) != 0;
-           }));
+           (!part.settings.empty() && std::ranges::any_of(
+                                          answer.steps,
+                                          [&](const AnswerStep& step) {
+                                            const auto* const line = std::get_if<MarkLine>(&step.subject);
+                                            return line != nullptr &&
+                                                   std::ranges::count(line->marks, part.mark) != 0;
+                                          }));
   };
   const bool is_minor = std::ranges::all_of(divided_time()->parts, is_named);
   for (ExplanationLine& line : lines) line.is_minor = is_minor;
-  answer.lines.insert(std::ranges::find_if(answer.lines, &ExplanationLine::is_minor), lines.begin(), lines.end());
+  answer.lines.insert(std::ranges::find_if(answer.lines, &ExplanationLine::is_minor), lines.begin(),
+                      lines.end());
   answer.analysis.groups.push_back(std::move(group));
 }
 

@@ -140,7 +140,8 @@ class Explainer::Runs {
       findings.insert(findings.begin(),
                       say(kOverdueSentence, overdue_text(simulation(), patient_->simulation(), e)));
     const CalmRun* const calm = study.calm && study.calm->is_finished() ? &*study.calm : nullptr;
-    put_answer_first(answer, {std::move(findings), study.durations.divided_time(), calm}, simulation(), story());
+    put_answer_first(answer, {std::move(findings), study.durations.divided_time(), calm}, simulation(),
+                     story());
     study.durations.add_to(answer);
     if (!study.search || !study.search->is_over()) {
       answer.progress = (1 + (study.search ? study.search->share() : 0)) / 2;
@@ -237,7 +238,8 @@ class Explainer::Runs {
   }
 
   bool wants_remedies(ExpectationIndex index) const {
-    return options_.finds_remedies && simulation().judge().judgements()[index.value].verdict == Verdict::failed;
+    return options_.finds_remedies &&
+           simulation().judge().judgements()[index.value].verdict == Verdict::failed;
   }
 
   /// Repeats the run without each fault, and analyses it. Returns false if it was paused.
@@ -269,7 +271,8 @@ class Explainer::Runs {
     if (!wants_remedies(index)) return {};
     const Blueprint& blueprint = simulation().blueprint();
     std::vector<LayerParameter> named = settings_of_steps(explain(index).steps, story(), blueprint);
-    for (LayerParameter& timer : studies_.at(index.value).durations.settings()) named.push_back(std::move(timer));
+    for (LayerParameter& timer : studies_.at(index.value).durations.settings())
+      named.push_back(std::move(timer));
     return remedy_ladders(blueprint, analyses_.at(index.value).levers, named, !options_.is_brief);
   }
 

@@ -17,6 +17,7 @@
 #include "sim/explain/mark_index.hpp"
 #include "sim/explain/rerun_text.hpp"
 #include "sim/explain/short_answer.hpp"
+#include "sim/report/idle_fault.hpp"
 #include "sim/report/report_text.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/setup/field_text.hpp"
@@ -34,7 +35,7 @@ constexpr Text kScenarioHint{"Hint: {}", "Pista: {}"};
 constexpr Text kCameTrue{"It came true at {}.", "Se cumplió a los {}."};
 constexpr Text kWasTrue{"It was already true at {}, when its time began.",
                         "Ya se cumplía a los {}, cuando empezó su plazo."};
-constexpr Text kWhyFaultNothing{"{0} was active {1}, and had no effect.", "{0} actuó {1}, y no tuvo efecto."};
+constexpr Text kWhyFaultNothing{"{0} was active {1}, and had no effect", "{0} actuó {1}, y no tuvo efecto"};
 constexpr Text kWhyFaultIntruded{
     "{0} was active {1}. Messages overheard: {2}. Messages altered, forged or replayed: {3}.",
     "{0} actuó {1}. Mensajes escuchados: {2}. Mensajes alterados, falsificados o repetidos: {3}."};
@@ -174,7 +175,8 @@ void add_parts(Explanation& answer, const causes::Analysis::Group& group) {
 
 /// Divides a number by the ends of its paths. Only the load of a bottleneck belongs to the short answer.
 void add_groups(Explanation& answer) {
-  constexpr Text kOfGroup{"{0}: {1}.", "{0}: {1}."}, kOnlyGroup{"The recorded path: {}.", "El camino registrado: {}."};
+  constexpr Text kOfGroup{"{0}: {1}.", "{0}: {1}."},
+      kOnlyGroup{"The recorded path: {}.", "El camino registrado: {}."};
   const causes::Analysis& analysis = answer.analysis;
   if (analysis.bottleneck && !analysis.bottleneck->load.empty())
     answer.lines.push_back({PartKind::text, analysis.bottleneck->load, true});
@@ -184,8 +186,8 @@ void add_groups(Explanation& answer) {
     answer.lines.push_back({PartKind::text, analysis.summary});
   for (std::size_t i = 0; i < std::min(analysis.groups.size(), causes::Analysis::kShown); ++i) {
     const causes::Analysis::Group& group = analysis.groups[i];
-    answer.lines.push_back(
-        {PartKind::text, group.size.empty() ? say(kOnlyGroup, group.says) : say(kOfGroup, group.size, group.says)});
+    answer.lines.push_back({PartKind::text, group.size.empty() ? say(kOnlyGroup, group.says)
+                                                               : say(kOfGroup, group.size, group.says)});
     if (i == 0 && group.parts.size() > 1) add_parts(answer, group);
   }
   if (!analysis.rest.empty()) answer.lines.push_back({PartKind::text, analysis.rest});
@@ -202,8 +204,8 @@ void add_facts(Explanation& answer, const RunReport::Expected& row, const Simula
                                                   }))});
   if (!row.first.empty()) answer.lines.push_back({PartKind::detail, row.first});
   const UserText figure = figure_text(row.judgement, simulation.blueprint());
-  const bool is_unsaid = row.judgement.verdict == Verdict::held ||
-                         offence_in(simulation, row.number - 1).operation != nullptr;
+  const bool is_unsaid =
+      row.judgement.verdict == Verdict::held || offence_in(simulation, row.number - 1).operation != nullptr;
   if (is_unsaid && !figure.empty())
     answer.lines.push_back({PartKind::detail, row.first.empty() ? figure : say(kInAll, figure)});
 }
@@ -225,11 +227,14 @@ UserText listed_nodes(const NodeSet& nodes, const Blueprint& blueprint) {
 }
 
 /// One sentence about the direct effect of a fault that began.
-UserText direct_effect(const UserText& title, const Receipt& receipt, const Blueprint& blueprint) {
+UserText direct_effect(const UserText& title, const Receipt& receipt, const Simulation& simulation) {
+  const Blueprint& blueprint = simulation.blueprint();
   const UserText span = span_text(receipt.first_begin, receipt.last_end);
   const auto count = [](std::uint64_t n) { return count_text(static_cast<std::int64_t>(n)); };
   const std::uint64_t delayed = receipt.held + receipt.delayed;
-  if (!receipt.touched()) return say(kWhyFaultNothing, title, span);
+  if (!receipt.touched())
+    return joined(with_because(say(kWhyFaultNothing, title, span), idle_reason(receipt.fault, simulation)),
+                  "", {".", "."});
   if (receipt.overheard + receipt.tampered != 0)
     return say(kWhyFaultIntruded, title, span, count(receipt.overheard), count(receipt.tampered));
   if (!receipt.nodes.empty()) return say(kWhyFaultActed, title, span, listed_nodes(receipt.nodes, blueprint));
@@ -325,7 +330,7 @@ Explanation describe_fault(const Simulation& simulation, const Story& story, Fau
     answer.lines.push_back({PartKind::status, joined(title, ": ", say(why))});
     return answer;
   }
-  answer.lines.push_back({PartKind::text, direct_effect(title, receipt, blueprint)});
+  answer.lines.push_back({PartKind::text, direct_effect(title, receipt, simulation)});
   if (receipt.touched()) add_draws(answer, fault, story, blueprint);
   add_waits_after_faults(answer, {fault}, kForever, story, blueprint);
   return answer;

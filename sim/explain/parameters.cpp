@@ -24,8 +24,8 @@ LayerParameter::LayerParameter(const Blueprint& blueprint, LayerId layer, std::s
   const std::size_t dot = name_.find('.');
   const auto outer = std::ranges::find(entry.protocol->parameters, name_.substr(0, dot), &FieldInfo::name);
   if (outer == entry.protocol->parameters.end()) return;
-  const FieldValue value =
-      outer->get(entry.protocol->make({blueprint.seed, entry.name, group.first, 1, entry.parameters})->config(0));
+  const FieldValue value = outer->get(
+      entry.protocol->make({blueprint.seed, entry.name, group.first, 1, entry.parameters})->config(0));
   if (dot == std::string::npos) {
     field_ = &*outer;
     value_ = value;
@@ -125,8 +125,8 @@ std::optional<Scenario> scenario_with(const Blueprint& blueprint, const std::vec
   return scenario;
 }
 
-std::shared_ptr<const Blueprint> changed_blueprint(std::optional<Scenario> scenario, const Blueprint& original,
-                                                   std::uint64_t seed) {
+std::shared_ptr<const Blueprint> changed_blueprint(std::optional<Scenario> scenario,
+                                                   const Blueprint& original, std::uint64_t seed) {
   if (!scenario) return nullptr;
   Problems problems;
   auto changed = make_blueprint(std::move(*scenario), seed, original.limits, problems);

@@ -22,8 +22,8 @@ struct ParameterChange {
   std::vector<std::string> sets;
 };
 
-/// A parameter of one layer, with its value at the start of the run. A change also applies to the other groups
-/// that have this layer and this value.
+/// A parameter of one layer, with its value at the start of the run. A change also applies to the other
+/// groups that have this layer and this value.
 class LayerParameter {
  public:
   /// `name` may belong to the chosen alternative, as "queue.places" does. The blueprint must outlive it.
@@ -64,8 +64,8 @@ std::vector<LayerParameter> parameters_of(const Blueprint& blueprint, LayerId la
 std::optional<Scenario> scenario_with(const Blueprint& blueprint, const std::vector<std::string>& sets);
 
 /// Returns null if the changed scenario is invalid, or has a new warning about its model.
-std::shared_ptr<const Blueprint> changed_blueprint(std::optional<Scenario> scenario, const Blueprint& original,
-                                                   std::uint64_t seed);
+std::shared_ptr<const Blueprint> changed_blueprint(std::optional<Scenario> scenario,
+                                                   const Blueprint& original, std::uint64_t seed);
 
 /// The change alone if its protocol has no new objection to it. Otherwise the change with the smallest
 /// declared change of a second number of the layer that removes the objection. Empty if there is none.

@@ -429,7 +429,8 @@ WhySubject SubjectSearch::result() const {
 }
 
 WhySubject SubjectSearch::line_of(const Explanation& answer) const {
-  constexpr Text kNoSuchLine{"there is no line {0}; the answer has {1}", "no existe la línea {0}; la respuesta tiene {1}"};
+  constexpr Text kNoSuchLine{"there is no line {0}; the answer has {1}",
+                             "no existe la línea {0}; la respuesta tiene {1}"};
   if (line_ == 0 || line_ > answer.steps.size())
     throw BadInput("why", say(kNoSuchLine, *line_, answer.steps.size()));
   return answer.steps[*line_ - 1].subject;

@@ -12,18 +12,47 @@
 namespace netsplit {
 namespace {
 
-constexpr Text kLateMessage{"{0} receives {1} that {2} sent at {3}; {4} delayed it",
-                            "{0} recibe {1} que {2} envió a los {3}; {4} causó el retraso"};
+constexpr Text kLateMessage{"{0} receives {1}, which {2} sent at {3}; {4} acted while it was in transit",
+                            "{0} recibe {1}, que {2} envió a los {3}; {4} actuó mientras estaba en tránsito"};
 constexpr Text kHolderFromStart{"{0} has the role “{1}” from the start",
                                 "{0} tiene el papel «{1}» desde el principio"};
 
-bool is_delayed(const SentMessage& message) {
-  return message.fault != kNoFault && message.fate == SentMessage::Fate::delivered;
+/// The shortest time in which a message of that port has passed between the two nodes.
+Duration shortest_transit(const SentMessage& message, const Story& story) {
+  Duration shortest = message.ended - message.sent;
+  for (const auto& [from, to] : {std::pair(message.from, message.to), std::pair(message.to, message.from)})
+    story.messages().look_back(from, to, message.port, [&](const SentMessage& other) {
+      if (other.fate == SentMessage::Fate::delivered) shortest = std::min(shortest, other.ended - other.sent);
+      return true;
+    });
+  return shortest;
+}
+
+/// The fault during which a delivered message took far longer than usual, or kNoFault. The trace names no
+/// fault for a message that an impaired link holds back.
+FaultId fault_of_delay(const SentMessage& message, const Story& story, const Blueprint& blueprint) {
+  constexpr int kFarLonger = 4;
+  if (message.fate != SentMessage::Fate::delivered) return kNoFault;
+  FaultId fault = message.fault;
+  for (const Step& step : blueprint.scenario.timeline) {
+    const auto [begin, end] = story.span_of(step.id, message.sent);
+    if (fault != kNoFault || effect_of(step.verb) != VerbEffect::impairs_links || begin > message.sent ||
+        end <= message.sent)
+      continue;
+    const auto sides = named_sides(step.id, story.occurrence_of(step.id, begin), blueprint);
+    const auto is_named = [&](NodeId node) {
+      return std::ranges::any_of(*sides, [&](const NodeSet& side) { return contains(side, node); });
+    };
+    if (sides && is_named(message.from) && is_named(message.to)) fault = step.id;
+  }
+  const bool is_late =
+      fault != kNoFault && message.ended - message.sent > kFarLonger * shortest_transit(message, story);
+  return is_late ? fault : kNoFault;
 }
 
 /// The event with which the node got the state that it has at that time. Nothing if it lacks the state.
-std::optional<Turn> beginning_of_state(NodeId node, const std::string& state, SimTime time, const Story& story,
-                                       const Blueprint& blueprint) {
+std::optional<Turn> beginning_of_state(NodeId node, const std::string& state, SimTime time,
+                                       const Story& story, const Blueprint& blueprint) {
   const auto is_it = [&](FieldRef field) {
     const ObservationInfo* const info = blueprint.expectations->vocabulary->observation(field);
     return info != nullptr && info->name == state && info->type == ValueType::flag;
@@ -62,13 +91,14 @@ void RecordedChain::add_event(AnswerStep event) {
 }
 
 void RecordedChain::add_if_delayed(const SentMessage& message) {
-  if (!is_delayed(message)) return;
-  add_fault_at(message.fault, message.ended);
+  const FaultId fault = fault_of_delay(message, story_, blueprint_);
+  if (fault == kNoFault) return;
+  add_fault_at(fault, message.ended);
   add_event({.time = message.ended,
              .says = say(kLateMessage, name_in_sentence(message.to, blueprint_),
                          one_message(message.port, message.index, blueprint_),
                          name_in_sentence(message.from, blueprint_), time_text(message.sent, blueprint_),
-                         fault_in_sentence(message.fault, blueprint_)),
+                         fault_in_sentence(fault, blueprint_)),
              .nodes = {blueprint_.node_name(message.to), blueprint_.node_name(message.from)},
              .messages = {message.id},
              .event = message.id,
@@ -88,8 +118,9 @@ void RecordedChain::add(const WhyChain& chain) {
     add_mark(step->mark, true);
     add_fault_at(step->fault, step->time);
     if (step->is_own_event)
-      add_event(
-          {.time = step->time, .says = step->event, .subject = WhyChain{.steps = {step + 1, chain.steps.end()}}});
+      add_event({.time = step->time,
+                 .says = step->event,
+                 .subject = WhyChain{.steps = {step + 1, chain.steps.end()}}});
   }
   for (const WhyChain& other : chain.also) add(other);
   for (const WhyChain& branch : chain.branches) add(branch);
@@ -120,7 +151,7 @@ void RecordedChain::add_longest_delay(NodeId to, SimTime until) {
   for (PortId port{0}; port.index() < blueprint_.wiring->ports.size(); ++port.value)
     for (NodeId from{0}; from.value < blueprint_.scenario.node_count(); ++from.value)
       story_.messages().look_back(from, to, port, [&](const SentMessage& message) {
-        if (!is_delayed(message) || message.ended > until) return true;
+        if (message.fate != SentMessage::Fate::delivered || message.ended > until) return true;
         if (!longest || message.ended - message.sent > longest->ended - longest->sent) longest = message;
         return true;
       });

@@ -1,5 +1,6 @@
 #pragma once
-// Collects the marks, faults and other events that recorded edges link to a result. An answer highlights them.
+// Collects the marks, faults and other events that recorded edges link to a result. An answer highlights
+// them.
 
 #include <cstddef>
 #include <cstdint>

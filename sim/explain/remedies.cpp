@@ -67,10 +67,12 @@ bool RemedySearch::awaits() const {
 bool RemedySearch::is_about_safety() const {
   const ExpectationSpec& spec = simulation_.blueprint().scenario.expectations[expectation_];
   const auto& witness = simulation_.judge().judgements()[expectation_].witness;
-  const auto is_amount = [](const Finding& read) { return read.value && read.value->type == ValueType::number; };
+  const auto is_amount = [](const Finding& read) {
+    return read.value && read.value->type == ValueType::number;
+  };
   return spec.is_invariant ||
-         ((spec.mode == ExpectationSpec::Mode::always || spec.mode == ExpectationSpec::Mode::never) && witness &&
-          std::ranges::none_of(witness->readings, is_amount));
+         ((spec.mode == ExpectationSpec::Mode::always || spec.mode == ExpectationSpec::Mode::never) &&
+          witness && std::ranges::none_of(witness->readings, is_amount));
 }
 
 bool RemedySearch::describe_change() {
@@ -133,7 +135,8 @@ bool RemedySearch::begin_run() {
     if (awaits()) expect_at_end(*scenario, expectation_);
   }
   auto changed = changed_blueprint(std::move(scenario), blueprint, check.seed);
-  if (changed != nullptr) playing_ = std::make_unique<RemedyRun>(std::move(changed), is_check ? kForever : first_);
+  if (changed != nullptr)
+    playing_ = std::make_unique<RemedyRun>(std::move(changed), is_check ? kForever : first_);
   return playing_ != nullptr;
 }
 
@@ -180,7 +183,8 @@ bool RemedySearch::judge_run() {
   if (judgement.verdict == Verdict::not_reached) return false;
   Remedy& remedy = attempt_.remedy;
   remedy.holds = judgement.verdict == Verdict::held;
-  if (remedy.holds && (stalls(simulation_, run, first_) || (!is_lever() && avoids_the_test(simulation_, run))))
+  if (remedy.holds &&
+      (stalls(simulation_, run, first_) || (!is_lever() && avoids_the_test(simulation_, run))))
     return false;
   const UserText figure = figure_text(judgement, run.blueprint());
   if (!figure.empty()) remedy.measured = judgement.witness->readings.front().value->number;
@@ -210,9 +214,8 @@ void RemedySearch::choose_remedies() {
     if (result) all.push_back(*result);
   std::ranges::stable_sort(all, {}, [](const Result& one) {
     const Remedy& remedy = one.remedy;
-    return std::tuple(!remedy.holds, !remedy.only_fits_this_run, remedy.does_harm,
-                      one.source == RemedyLadder::Source::declared, !remedy.price.empty(),
-                      remedy.holds ? one.factor : 0);
+    return std::tuple(!remedy.holds, !remedy.only_fits_this_run, remedy.does_harm, one.source,
+                      !remedy.price.empty(), remedy.holds ? one.factor : 0);
   });
   remedies_.clear();
   std::size_t rejected = 0;
@@ -241,7 +244,8 @@ bool RemedySearch::find_start(const std::function<bool()>& keep_going) {
 
 bool RemedySearch::play(const std::function<bool()>& keep_going) {
   if (!find_start(keep_going)) return false;
-  const std::uint64_t least = simulation_.blueprint().scenario.programs.empty() ? kLeastEvents : kEventsOfPrograms;
+  const std::uint64_t least =
+      simulation_.blueprint().scenario.programs.empty() ? kLeastEvents : kEventsOfPrograms;
   while (!is_over()) {
     bool goes_further = false;
     try {

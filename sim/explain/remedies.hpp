@@ -16,9 +16,9 @@
 
 namespace netsplit {
 
-/// Climbs each ladder until the expectation holds. A change must keep the start of the run and its service. It
-/// must also hold when the faults come at other times, and when they last three times as long. Each run reads
-/// the scenario with the values of --set that the answer prints.
+/// Climbs each ladder until the expectation holds. A change must keep the start of the run and its service.
+/// It must also hold when the faults come at other times, and when they last three times as long. Each run
+/// reads the scenario with the values of --set that the answer prints.
 class RemedySearch {
  public:
   /// `simulation` must be finished and must outlive this object. No run begins after `most_events`.

@@ -55,7 +55,8 @@ RemedyLadder::Rung rung_of_step(const Lever& lever, std::int64_t factor, const B
     change.value = fmt::to_string(factor);
     change.groups = blueprint.scenario.groups[blueprint.group_of[node.index()].index()].name;
     rung.says = say(kWithSpeed, change.groups, factor);
-    keys = fmt::format(R"("slow":{},"factor":{})", json_quoted(change.groups), 1 / static_cast<double>(factor));
+    keys =
+        fmt::format(R"("slow":{},"factor":{})", json_quoted(change.groups), 1 / static_cast<double>(factor));
   } else {
     const NodeId peer = lever.peers.front();
     const Bandwidth now = blueprint.links->line(blueprint.links->number_of(node, peer)).link.bandwidth;
@@ -80,13 +81,15 @@ class LadderList {
   void add(const Lever& lever) {
     if (lever.layer == kNoLayer) {
       RemedyLadder& ladder = all_.emplace_back(RemedyLadder{.source = LadderSource::bottleneck});
-      for (const std::int64_t factor : {2, 4, 8}) ladder.rungs.push_back(rung_of_step(lever, factor, blueprint_));
+      for (const std::int64_t factor : {2, 4, 8})
+        ladder.rungs.push_back(rung_of_step(lever, factor, blueprint_));
       return;
     }
     const LayerParameter parameter(blueprint_, lever.layer, lever.setting);
     if (parameter.field() == nullptr) return;
     const Tunable direction = lever.kind == Lever::Kind::raise ? Tunable::up : Tunable::down;
-    if (parameter.may_move(direction) || (parameter.number() && parameter.field()->tunable == Tunable::by_default))
+    if (parameter.may_move(direction) ||
+        (parameter.number() && parameter.field()->tunable == Tunable::by_default))
       add_numbers(parameter, direction, LadderSource::bottleneck, lever.if_off);
     if (!parameter.number()) add(parameter, LadderSource::bottleneck);
   }

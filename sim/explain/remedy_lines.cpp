@@ -47,9 +47,8 @@ void add_remedy_lines(Explanation& answer) {
     INVARIANT(!remedy.holds || !remedy.sets.empty(), "a remedy that holds has its flags");
     const bool is_best = has_one && &remedy == answer.remedies.data();
     const std::size_t first = answer.lines.size();
-    answer.lines.push_back(
-        {is_best && is_harmless ? Kind::finding : Kind::text, remedy.says,
- is_best ? is_harmless : !remedy.only_fits_this_run});
+    answer.lines.push_back({is_best && is_harmless ? Kind::finding : Kind::text, remedy.says,
+                            is_best ? is_harmless : !remedy.only_fits_this_run});
     // A new step of the timeline is too long for a sentence, and must not be wrapped.
     if (remedy.holds && adds_a_step(remedy.sets.front()))
       answer.lines.push_back({Kind::status, both("  " + set_flags(remedy))});

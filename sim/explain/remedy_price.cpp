@@ -88,9 +88,12 @@ UserText slower_reactions(const Blueprint& before, const Blueprint& after) {
 
 bool stalls(const Simulation& before, const Simulation& after, SimTime first) {
   const SimTime from = first == kForever ? kStart : first;
-  const std::int64_t failed = failed_before(before, from);
+  // A guard may refuse the first requests, until the replicas have connected.
+  constexpr std::int64_t kStartShare = 20;
+  const std::int64_t failed = failed_before(before, from),
+                     at_start = (served_after(before, kStart) - served_after(before, from)) / kStartShare;
   return 2 * served_after(after, from) < served_after(before, from) ||
-         failed_before(after, from) > failed + failed / 10;
+         failed_before(after, from) > failed + failed / 10 + at_start;
 }
 
 bool avoids_the_test(const Simulation& before, const Simulation& after) {

@@ -51,7 +51,9 @@ bool has_random_times(const Scenario& scenario) {
 }
 
 void retime(Scenario& scenario, const Blueprint& blueprint, SimTime first, const Retiming& times) {
-  const auto scale = [&](Duration& time) { time = time / 100 * times.percent + time % 100 * times.percent / 100; };
+  const auto scale = [&](Duration& time) {
+    time = time / 100 * times.percent + time % 100 * times.percent / 100;
+  };
   const auto scale_law = [&](Law& law) {
     if (auto* const fixed = std::get_if<Constant>(&law)) scale(fixed->value);
     if (auto* const range = std::get_if<Uniform>(&law))

@@ -25,8 +25,8 @@ struct Retiming {
   Duration longer_by{0};
 };
 
-/// Moves the steps and the expectations from `first` on. `scenario` must have the blueprint's expectations. If
-/// a step has a random time, no step moves.
+/// Moves the steps and the expectations from `first` on. `scenario` must have the blueprint's expectations.
+/// If a step has a random time, no step moves.
 void retime(Scenario& scenario, const Blueprint& blueprint, SimTime first, const Retiming& times);
 
 /// A run that notes who runs and leads just before its first disturbance.

@@ -19,13 +19,18 @@ constexpr Text kFigure{"{0} is {1}", "{0} vale {1}"};
 constexpr Text kCausesListed{"{0} and {1}", "{0} y {1}"};
 constexpr Text kWithoutHolds{"the expectation holds", "la expectativa se cumple"};
 constexpr Text kWithoutFails{"the expectation fails", "la expectativa no se cumple"};
-constexpr Text kWithoutOtherValue{"Tested: without {0}, {1} is {2} instead of {3}.", "Comprobado: sin {0}, {1} vale {2} en vez de {3}."};
-constexpr Text kWithoutOtherNodes{"Tested: without {0}, the condition is true of {1} of {3} nodes instead of {2}.", "Comprobado: sin {0}, la condición es cierta en {1} de {3} nodos, en vez de en {2}."};
-constexpr Text kWithoutNeither{"Tested: the expectation also fails without {}.", "Comprobado: sin {}, la expectativa tampoco se cumple."};
+constexpr Text kWithoutOtherValue{"Tested: without {0}, {1} is {2} instead of {3}.",
+                                  "Comprobado: sin {0}, {1} vale {2} en vez de {3}."};
+constexpr Text kWithoutOtherNodes{
+    "Tested: without {0}, the condition is true of {1} of {3} nodes instead of {2}.",
+    "Comprobado: sin {0}, la condición es cierta en {1} de {3} nodos, en vez de en {2}."};
+constexpr Text kWithoutNeither{"Tested: the expectation also fails without {}.",
+                               "Comprobado: sin {}, la expectativa tampoco se cumple."};
 constexpr Text kWithoutNoneAlone{
     "Tested: the expectation still fails if any one of the faults is left out.",
     "Comprobado: al quitar uno cualquiera de los fallos, la expectativa sigue sin cumplirse."};
-constexpr Text kWithoutAny{"Tested: the expectation also fails without any fault.", "Comprobado: la expectativa tampoco se cumple sin ningún fallo."};
+constexpr Text kWithoutAny{"Tested: the expectation also fails without any fault.",
+                           "Comprobado: la expectativa tampoco se cumple sin ningún fallo."};
 constexpr Text kSpare{"It also fails without {}.", "Sin {} tampoco se cumple."};
 constexpr Text kAlsoNeeds{"Without {1:|any one of }{0}, the expectation holds.",
                           "Sin {1:|uno cualquiera de los fallos }{0}, la expectativa se cumple."};
@@ -114,8 +119,8 @@ struct ChainCheck {
   UserText spare;
 };
 
-ChainCheck check_chain(const WhyChain& chain, const Simulation& simulation,
-                       std::size_t expectation, const OtherRuns& others) {
+ChainCheck check_chain(const WhyChain& chain, const Simulation& simulation, std::size_t expectation,
+                       const OtherRuns& others) {
   if (chain.steps.empty() || chain.is_only_meanwhile ||
       simulation.judge().judgements()[expectation].verdict != Verdict::failed)
     return {};

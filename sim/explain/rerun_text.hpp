@@ -13,7 +13,8 @@ namespace netsplit {
 bool is_repair(FaultId step, const Blueprint& blueprint);
 /// Whether the step is a command without a name, such as the first request of a run.
 bool sets_the_scene(FaultId step, const Blueprint& blueprint);
-/// Whether the expectation awaits a reaction to a step. It also fails without that step, which proves nothing.
+/// Whether the expectation awaits a reaction to a step. It also fails without that step, which proves
+/// nothing.
 bool awaits_reaction(const ExpectationSpec& spec);
 /// Leaves out the repairs, unless there is no other cause. A fault with `for` includes its end too.
 std::vector<FaultId> without_repairs(std::vector<FaultId> causes, const Blueprint& blueprint);

@@ -20,7 +20,8 @@ std::vector<FaultId> faults_at_work(const Simulation& simulation) {
   return faults;
 }
 
-std::shared_ptr<const Blueprint> without_all(const Simulation& simulation, const std::vector<FaultId>& steps) {
+std::shared_ptr<const Blueprint> without_all(const Simulation& simulation,
+                                             const std::vector<FaultId>& steps) {
   std::shared_ptr<const Blueprint> blueprint = simulation.shared_blueprint();
   for (const FaultId step : steps)
     blueprint = without(*blueprint, step, simulation.receipts()[step.index()].last_end);

@@ -44,9 +44,9 @@ DecisionScope scope_of(std::size_t expectation, const Explanation& answer, const
   }
   if (judgement.witness) scope.named = causes::concerned_in(*judgement.witness);
   const Expectations& plan = simulation.judge().plan();
-  causes::for_each_field(plan.watches[plan.expectations[expectation].watch].claim, [&](FieldRef, NodeRange nodes) {
-    scope.named = set_union(scope.named, nodes_of({nodes}));
-  });
+  causes::for_each_field(
+      plan.watches[plan.expectations[expectation].watch].claim,
+      [&](FieldRef, NodeRange nodes) { scope.named = set_union(scope.named, nodes_of({nodes})); });
   if (parts.time) scope.waits = parts.time->parts;
   return scope;
 }
@@ -112,7 +112,9 @@ void put_answer_first(Explanation& answer, const AnswerParts& parts, const Simul
     lines.push_back(std::move(line));
   answer.sentence = std::move(decisions.quoted);
   answer.steps = std::move(decisions.listed);
-  const auto has_marks = [](const AnswerStep& step) { return std::holds_alternative<MarkLine>(step.subject); };
+  const auto has_marks = [](const AnswerStep& step) {
+    return std::holds_alternative<MarkLine>(step.subject);
+  };
   // A limit of the recording is no gap in the protocols' decisions.
   if (std::ranges::any_of(answer.steps, has_marks))
     std::erase_if(answer.analysis.gaps, [](const auto& gap) { return gap.kind != "unrecorded"; });

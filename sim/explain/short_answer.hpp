@@ -1,5 +1,6 @@
 #pragma once
-// The part of an explanation that follows its heading: the results of the repeated runs, and the numbered lines.
+// The part of an explanation that follows its heading: the results of the repeated runs, and the numbered
+// lines.
 
 #include <optional>
 #include <vector>

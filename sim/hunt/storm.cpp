@@ -5,6 +5,7 @@
 #include "sim/base/sorted_set.hpp"
 #include "sim/hunt/edit/node_text.hpp"
 #include "sim/hunt/times.hpp"
+#include "sim/run/changed_results.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/node_states.hpp"
 #include "sim/scenario/verbs.hpp"
@@ -167,7 +168,9 @@ Json what_occurred(const Simulation& run) {
   const Blueprint& blueprint = run.blueprint();
   Json marks = Json::array(), states = Json::array();
   for (const auto& [mark, tally] : run.tallies())
-    marks.push(blueprint.protocols[mark.layer.index()]->marks[mark.mark].name);
+    if (const MarkInfo& info = blueprint.protocols[mark.layer.index()]->marks[mark.mark];
+        !is_newer_than_storms(info))
+      marks.push(info.name);
   for (const Step& step : blueprint.scenario.timeline) {
     const auto found = blueprint.found->find(step.id, 0);
     if (!found || found->front().empty()) continue;

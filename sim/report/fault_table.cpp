@@ -50,6 +50,7 @@ class FaultTable {
   void write(TextPage& page) const {
     std::vector<std::vector<std::string>> rows = {header()};
     std::vector<Ink> inks = {Ink::plain};
+    std::vector<const RunReport::Fault*> idle;
     std::size_t left = 0;
     for (const auto& fault : report_.faults) {
       const bool expected = fault.receipt.touched() || fault.ruled_out;
@@ -60,6 +61,7 @@ class FaultTable {
         continue;
       }
       rows.push_back(row(fault));
+      if (!fault.idle_reason.empty()) idle.push_back(&fault);
       inks.push_back(expected ? Ink::plain : Ink::yellow);
     }
     const std::size_t room =
@@ -73,6 +75,9 @@ class FaultTable {
     page.line("");
     table.write(page);
     if (left != 0) page.line("   " + in(sentence::happened_more, left), Ink::dim);
+    constexpr Text kIdleNote{"  («{0}» had no effect, because {1})", "  («{0}» no tuvo efecto, porque {1})"};
+    for (const RunReport::Fault* fault : idle)
+      page.wrapped(in(kIdleNote, fault->title, in(fault->idle_reason)), 3, Ink::dim);
     if (touched_any(&Receipt::parked)) page.line("  (" + in(sentence::fault_note_parked) + ")", Ink::dim);
     if (late_) page.line("  (" + in(sentence::fault_note_late) + ")", Ink::dim);
   }

@@ -9,6 +9,7 @@
 #include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
 #include "sim/report/ending_text.hpp"
+#include "sim/report/idle_fault.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/report/numbers/numbers.hpp"
 #include "sim/report/numbers/readings.hpp"
@@ -70,6 +71,7 @@ std::vector<RunReport::Fault> fault_rows(const Simulation& simulation, const Sto
     row.scope = fault_scope(receipt.fault, blueprint);
     row.receipt = receipt;
     row.ruled_out = is_ruled_out(receipt.fault, blueprint);
+    if (receipt.begun != 0) row.idle_reason = idle_reason(receipt.fault, simulation);
     row.is_command = receipt.fault.index() < blueprint.scenario.timeline.size() &&
                      effect_of(blueprint.step(receipt.fault).verb) == VerbEffect::gives_commands;
     if (receipt.touched()) row.changed = set_union(receipt.nodes, story.reached_by(receipt.fault));

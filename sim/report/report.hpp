@@ -186,6 +186,8 @@ struct RunReport {
     UserText changed_text;
     /// What it cost the clients; nothing if that was not tried.
     std::optional<Toll> toll;
+    /// Why it had no effect, as a clause. May be empty.
+    UserText idle_reason{};
     WhySubject subject() const { return receipt.fault; }
   };
   std::vector<Fault> faults;

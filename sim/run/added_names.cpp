@@ -56,6 +56,14 @@ constexpr std::pair<Release, std::string_view> kAddedNames[] = {
      "register-client.calm-interval, shard-controller, sharding.stopping"},
 };
 
+constexpr std::string_view kMarksAfterStorms =
+    "breaker-stays-open, bulkhead-full, call-retries-fade, call-retry-storm, connections-full, "
+    "dependency-called, dependency-skipped, ejection-denied, election-delayed, entities-not-restarted, "
+    "eviction-waits, evictions-stop, keeps-upstream, keeps-waiting, metrics-missing, no-demotion, "
+    "order-repeated, retry-budget-spent, retry-overload, retry-overload-ends, rollout-waits, "
+    "scale-up-waits, sighting-ignored, stale-endpoint, stays-removed, unchecked-target, vote-ignored, "
+    "yields-to-failsafe";
+
 std::vector<std::string> names_in(const Scenario& scenario) {
   std::vector<std::string> names;
   for (const Group& group : scenario.groups)
@@ -77,6 +85,10 @@ Release release_that_added(std::string_view name) {
     for (const std::string_view listed : split_at_commas(names))
       if (listed == name || listed == protocol) added = release;
   return added;
+}
+
+bool is_newer_than_storms(const MarkInfo& mark) {
+  return !mark.in_fingerprint && std::ranges::count(split_at_commas(kMarksAfterStorms), mark.name) != 0;
 }
 
 Release oldest_release_for(const Scenario& scenario) {

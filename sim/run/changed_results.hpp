@@ -29,6 +29,9 @@ Release release_of(std::string_view version, std::string_view commit);
 /// The release that added a protocol ("raft") or a parameter ("raft.few-heartbeats").
 Release release_that_added(std::string_view name);
 
+/// Whether a shipped protocol got the mark after 9273ea93. Storms ignore it, so that a seed keeps its storm.
+bool is_newer_than_storms(const MarkInfo& mark);
+
 /// The oldest release that has all protocols and parameters of the scenario.
 Release oldest_release_for(const Scenario& scenario);
 

@@ -30,8 +30,7 @@ inline std::string told(const std::string& scenario) {
 inline std::string answered(const std::string& scenario) {
   const Analysed run(scenario);
   std::string text;
-  Explanation answer = describe_expectation(run.simulation, run.story, 0, run.analysis, {});
-  add_details(answer, run.simulation, run.story);
+  const Explanation answer = describe_expectation(run.simulation, run.story, 0, run.analysis, {});
   for (const ExplanationLine& line : answer.lines) text += plain_names(line.text.en) + "\n";
   return text;
 }

@@ -34,12 +34,6 @@ std::int64_t sum_of(const Analysis& analysis) {
   return sum;
 }
 
-bool tells(const Analysis::Group& group, const std::string& words) {
-  return std::ranges::any_of(group.events, [&](const Analysis::Event& event) {
-    return event.text.en.find(words) != std::string::npos;
-  });
-}
-
 TEST_CASE("the groups of a sum add up to its value") {
   for (const std::string metric : {"request.not-ok", "messages.dropped"}) {
     CAPTURE(metric);
@@ -76,7 +70,9 @@ TEST_CASE("the bottleneck is behind the longest queue, and its remedy can be rep
   const Analysed run(shop(claim));
   CHECK(run.analysis.bottleneck.value().node == "db");
   CHECK(run.analysis.bottleneck.value().setting == "server.workers");
-  RemedySearch search(run.simulation, ExpectationIndex{0}, run.analysis.levers, 1'000'000, 1);
+  RemedySearch search(run.simulation, ExpectationIndex{0},
+                      remedy_ladders(run.simulation.blueprint(), run.analysis.levers, {}, false), 1'000'000,
+                      1);
   REQUIRE(search.play({}));
   const Remedy& remedy = search.remedies().at(0);
   CHECK(remedy.on == "db");
@@ -111,13 +107,13 @@ TEST_CASE("a statistic can select the nodes that measured it") {
   CHECK(Analysed(shop("max(server.wait of app) < 1ms")).value() > Duration{1s}.count());
 }
 
-TEST_CASE("an answer gives the whole delay of the message that a wait depends on") {
+TEST_CASE("a wait for a confirmation leads to the link that it depends on") {
   const Analysed run(R"({"length": "10s", "network": {"links": {"a - b": {"delay": "140ms"}}},
     "nodes": {"db": {"names": "a, b", "stack": [{"primary-replica": {"replication": "sync"}}]},
               "app": {"stack": [{"register-client": {"servers": "a"}}]}},
     "expect": [{"finally": "p50(register.put.latency) < 50ms"}]})");
   CHECK(run.analysis.groups.at(0).resource == "confirmation");
-  CHECK(tells(run.analysis.groups.at(0), "spends 140 ms in transit"));
+  CHECK(run.analysis.groups.at(0).end == "transit");
 }
 
 TEST_CASE("think time limits the throughput of a closed load") {

@@ -67,7 +67,8 @@ Explanation ResultExplainer::explain() {
     tested->text = cause_text(names, result_.cured);
   }
   const bool hides_it = is_replaced || (answer.progress && answer.reruns.empty());
-  for (ExplanationLine& line : lines) line.is_minor = line.is_minor || (hides_it && line.kind == Kind::detail);
+  for (ExplanationLine& line : lines)
+    line.is_minor = line.is_minor || (hides_it && line.kind == Kind::detail);
   lines.insert(lines.begin() + 1, {.text = say(kAddedExpectation, result_.condition), .is_minor = hides_it});
   if (const Remedy* const remedy = confirmed_remedy(answer))
     std::ranges::find(lines, true, &ExplanationLine::is_remedy)->text = result_with(*remedy);

@@ -30,7 +30,7 @@ QString row_markup(const ExplanationLine& line, const Desk& desk) {
                  .name(),
              desk.theme().colour(Paint::accent).name(), QString::number(line.number),
              desk.theme().text().name(), markup_of(line.when, desk),
- line.is_highlighted ? QStringLiteral("<b>%1</b>").arg(text) : text);
+             line.is_highlighted ? QStringLiteral("<b>%1</b>").arg(text) : text);
   if (!line.when.empty() || line.kind == ExplanationLine::Kind::remark)
     return QStringLiteral(
                "<tr><td align=\"right\" style=\"white-space:nowrap; color:%1\">%2&nbsp;</td><td>%3</td></tr>")

@@ -136,8 +136,7 @@ std::optional<Stage> Walker::holders_of(const Span& wait) {
     if (holder == kNoRow) continue;
     ++held;
     const Span span = holder_span(holder, is_burst ? time + Duration{1} : time);
-    votes[{place_of(span), at(span.row).fault}].push_back(
-        {.role = Stage::Role::holders, .span = span});
+    votes[{place_of(span), at(span.row).fault}].push_back({.role = Stage::Role::holders, .span = span});
   }
   if (2 * held < samples) return {};
   const std::vector<Stage>& most =

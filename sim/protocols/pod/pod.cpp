@@ -205,6 +205,7 @@ void Pod::on_process_ended(Ctx& ctx) {
   work_ = {};
   if (!is_deleted_) return restart_container(ctx);
   stage_ = Stage::none;
+  failed_probe_.reset();
   spec_ = {};
   become(ctx, State::off);
   if (durable.wanted) create(ctx);
@@ -215,7 +216,9 @@ void Pod::restart_container(Ctx& ctx) {
   ++restarts_;
   ordered_ = ctx.now() + back_off_;
   stage_ = Stage::backing_off;
-  ctx.mark(ContainerEnded{back_off_});
+  Because because{.says = {}};
+  if (const auto probe = std::exchange(failed_probe_, {})) because.marks.push_back(*probe);
+  ctx.mark(ContainerEnded{back_off_}, because);
   become(ctx, State::starting);
   ctx.arm(Timer::start, back_off_);
   back_off_ = std::clamp(2 * back_off_, kFirstRestartWait, kLongestRestartWait);

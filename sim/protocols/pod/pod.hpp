@@ -209,6 +209,8 @@ struct Pod : Container, k8s::OwnPod {
   bool is_deleted_ = false, is_process_ready_ = true, leaves_ = false;
   std::uint32_t restarts_ = 0, deletion_cost_ = 0;
   LocalTime created_{}, container_started_{};
+  /// The mark of the failed probe that is stopping the container, if one is.
+  std::optional<MarkId> failed_probe_;
   /// The wait before the next restart.
   Duration back_off_{0};
   /// Whether the container says what it does.

@@ -137,6 +137,7 @@ void Pod::judge(Ctx& ctx, ProbeKind kind, bool went_well) {
   else
     ctx.mark(restarts,
              {.says = say(kStillStarting, kind == ProbeKind::startup ? "startup-probe" : "liveness-probe")});
+  failed_probe_ = ctx.last_mark();
   stop_container(ctx);
 }
 

@@ -22,6 +22,9 @@ constexpr Text kAlwaysLate{
     "pasa a ser async. Escriba \"replicas\": {}, o añada nodos"};
 constexpr Text kNoReplica{"there is one node with primary-replica, and no replica: add nodes",
                           "hay un solo nodo con primary-replica, y ninguna réplica: añada nodos"};
+constexpr Text kOnlyRedis{
+    "only Redis has min-replicas-to-write: write \"engine\": \"redis\", or use synchronous replication",
+    "solo Redis tiene min-replicas-to-write: escriba \"engine\": \"redis\", o use replicación síncrona"};
 constexpr Text kKnowsNoWrites{
     "reads own-writes only tracks writes that replicas forward: write \"forwards-writes\": true too",
     "reads own-writes solo tiene en cuenta las escrituras que reenvían las réplicas: escriba también "
@@ -128,6 +131,7 @@ std::vector<UserText> PrimaryReplica::advise(const Config& config, const Surroun
   if (semi != nullptr && semi->replicas > others)
     advice.push_back(say(kAlwaysLate, semi->replicas, others, others));
   if (config.reads == Reads::own_writes && !config.forwards_writes) advice.push_back(say(kKnowsNoWrites));
+  if (config.min_replicas_to_write > 0 && config.engine != Engine::redis) advice.push_back(say(kOnlyRedis));
   return advice;
 }
 
