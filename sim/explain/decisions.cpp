@@ -229,6 +229,11 @@ class DecisionList {
 
   /// An event comes after the faults of its instant, and before the marks.
   void add_event(const AnswerStep& event) {
+    // The wait of a connection names the end of its fault too.
+    std::erase_if(candidates_, [&](const auto& known) {
+      return event.fault != kNoFault && known.second.step.fault == event.fault &&
+             known.first.time == event.time && known.second.priority != Priority::cause;
+    });
     auto next = candidates_.lower_bound({event.time, 0});
     std::size_t order = 0;
     for (; next != candidates_.end() && next->first.time == event.time && next->second.step.fault != kNoFault;
@@ -236,6 +241,7 @@ class DecisionList {
       order = next->first.order;
     Candidate one{event, Priority::on_chain, 2};
     one.step.is_highlighted = true;
+    one.step.fault = kNoFault;
     candidates_.emplace(Place{event.time, order, candidates_.size() + 1}, std::move(one));
   }
 

@@ -120,6 +120,7 @@ void RecordedChain::add(const WhyChain& chain) {
     if (step->is_own_event)
       add_event({.time = step->time,
                  .says = step->event,
+                 .fault = step->fault,
                  .subject = WhyChain{.steps = {step + 1, chain.steps.end()}}});
   }
   for (const WhyChain& other : chain.also) add(other);

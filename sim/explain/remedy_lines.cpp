@@ -43,19 +43,21 @@ void add_remedy_lines(Explanation& answer) {
   INVARIANT(!has_one || answer.remedies.front().holds, "the best remedy is the first");
   const bool is_harmless = has_one && !answer.remedies.front().does_harm;
   if (!is_harmless) answer.lines.push_back({Kind::text, say(has_one ? kNoHarmlessRemedy : kNoRemedy), true});
+  const auto rejected = std::ranges::find(answer.remedies, true, &Remedy::only_fits_this_run);
+  const Remedy* const first_rejected = rejected == answer.remedies.end() ? nullptr : &*rejected;
   for (const Remedy& remedy : answer.remedies) {
     INVARIANT(!remedy.holds || !remedy.sets.empty(), "a remedy that holds has its flags");
     const bool is_best = has_one && &remedy == answer.remedies.data();
     const std::size_t first = answer.lines.size();
     answer.lines.push_back({is_best && is_harmless ? Kind::finding : Kind::text, remedy.says,
-                            is_best ? is_harmless : !remedy.only_fits_this_run});
+                            is_best ? is_harmless : &remedy != first_rejected});
     // A new step of the timeline is too long for a sentence, and must not be wrapped.
     if (remedy.holds && adds_a_step(remedy.sets.front()))
       answer.lines.push_back({Kind::status, both("  " + set_flags(remedy))});
     if (is_best) answer.lines.push_back({Kind::text, price_text(remedy)});
     else if (!remedy.price.empty()) answer.lines.push_back({Kind::text, remedy.price});
     for (std::size_t i = first; i < answer.lines.size(); ++i) {
-      answer.lines[i].is_minor = !is_best && !remedy.only_fits_this_run;
+      answer.lines[i].is_minor = !is_best && &remedy != first_rejected;
       answer.lines[i].is_remedy = is_best;
     }
   }

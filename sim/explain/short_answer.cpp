@@ -32,6 +32,14 @@ DecisionScope scope_of(std::size_t expectation, const Explanation& answer, const
   DecisionScope scope{.steps = disturbing_steps(simulation, answer.causes),
                       .needed = answer.causes,
                       .until = end_of_question(judgement, parts, simulation)};
+  // A step that the result does not need counts only if it lasts into the time of those that it needs.
+  SimTime first_needed = answer.causes.empty() ? kStart : kForever;
+  for (const FaultId step : answer.causes)
+    first_needed = std::min(first_needed, simulation.receipts()[step.index()].first_begin);
+  std::erase_if(scope.steps, [&](FaultId step) {
+    const Receipt& receipt = simulation.receipts()[step.index()];
+    return receipt.last_end < first_needed && receipt.last_end > receipt.first_begin;
+  });
   for (const FaultId step : scope.steps)
     scope.from = std::min(scope.from, simulation.receipts()[step.index()].first_begin);
   if (parts.calm != nullptr) scope.routine = parts.calm->kinds();

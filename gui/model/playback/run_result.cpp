@@ -42,6 +42,16 @@ std::string no_failed_request(const RunEnding& run) {
   return condition;
 }
 
+/// A second primary does no harm if it confirms no write, so either measure may become 0.
+std::string none_of_harm(const RunEnding& run, const RunEnding::Amount& worst) {
+  std::string condition = none_of_measure(run.entry(worst));
+  for (const RunEnding::Amount& harm : run.harms)
+    if (harm != worst && run.entry(worst).meaning.role == MetricRole::second_writer &&
+        run.entry(harm).meaning.role == MetricRole::second_writer)
+      condition += " or " + none_of_measure(run.entry(harm));
+  return condition;
+}
+
 RunResult harm_result(const RunEnding& run, const Blueprint& blueprint) {
   const RunEnding::Amount& worst = *run.worst_harm();
   UserText others;
@@ -50,7 +60,7 @@ RunResult harm_result(const RunEnding& run, const Blueprint& blueprint) {
   return {amount_text(run, worst, blueprint),
           joined(others, "; ", ending_text(run, blueprint)),
           true,
-          none_of_measure(run.entry(worst)),
+          none_of_harm(run, worst),
           {},
           say(kResultGone)};
 }

@@ -18,21 +18,23 @@ namespace {
 void hide_details(Explanation& explanation, const Terminal& terminal) {
   constexpr Text kSeeDetails{"--details lists all recorded events.",
                              "--details muestra todos los eventos registrados."};
-  constexpr Text kAskLine{
-      "▸ marks a refusal, or a line on the recorded chain. Explain a line: {0} why … {1}.{2}",
-      "▸ señala una negativa o una línea de la cadena registrada. Para explicar una línea: {0} why … {1}.{2}"};
+  constexpr Text kHighlightLegend{
+      "▸ marks a refusal, or a line on the recorded chain to the result.",
+      "▸ señala una negativa, o una línea de la cadena registrada que lleva al resultado."};
+  constexpr Text kAskLine{"Explain a line: {0} why … {1}.{2}", "Para explicar una línea: {0} why … {1}.{2}"};
   const bool has_details =
       std::erase_if(explanation.lines, [](const ExplanationLine& line) { return line.is_minor; }) != 0;
   const auto* const index = std::get_if<ExpectationIndex>(&explanation.subject);
   const auto& steps = explanation.steps;
   const auto last =
       std::find_if(steps.rbegin(), steps.rend(), [](const auto& one) { return one.is_highlighted; });
-  const bool has_hint = index != nullptr && last != steps.rend();
-  if (has_hint)
-    explanation.lines.push_back(
-        {.text = say(kAskLine, terminal.program, index->value + 1, steps.rend() - last),
-         .begins_paragraph = true});
-  if (has_details) explanation.lines.push_back({.text = say(kSeeDetails), .begins_paragraph = !has_hint});
+  const std::size_t first = explanation.lines.size();
+  if (last != steps.rend()) explanation.lines.push_back({.text = say(kHighlightLegend)});
+  if (last != steps.rend() && index != nullptr)
+    explanation.lines.push_back({ExplanationLine::Kind::status,
+                                 say(kAskLine, terminal.program, index->value + 1, steps.rend() - last)});
+  if (has_details) explanation.lines.push_back({.text = say(kSeeDetails)});
+  if (first < explanation.lines.size()) explanation.lines[first].begins_paragraph = true;
 }
 
 int why(const Arguments& arguments, const Terminal& terminal) {

@@ -25,6 +25,9 @@ constexpr Text kNoReplica{"there is one node with primary-replica, and no replic
 constexpr Text kOnlyRedis{
     "only Redis has min-replicas-to-write: write \"engine\": \"redis\", or use synchronous replication",
     "solo Redis tiene min-replicas-to-write: escriba \"engine\": \"redis\", o use replicación síncrona"};
+constexpr Text kRedisCannotWait{
+    "Redis has no synchronous replication: write \"replication\": \"semi-sync\" for its command WAIT",
+    "Redis no tiene replicación síncrona: escriba \"replication\": \"semi-sync\" para su orden WAIT"};
 constexpr Text kKnowsNoWrites{
     "reads own-writes only tracks writes that replicas forward: write \"forwards-writes\": true too",
     "reads own-writes solo tiene en cuenta las escrituras que reenvían las réplicas: escriba también "
@@ -132,6 +135,8 @@ std::vector<UserText> PrimaryReplica::advise(const Config& config, const Surroun
     advice.push_back(say(kAlwaysLate, semi->replicas, others, others));
   if (config.reads == Reads::own_writes && !config.forwards_writes) advice.push_back(say(kKnowsNoWrites));
   if (config.min_replicas_to_write > 0 && config.engine != Engine::redis) advice.push_back(say(kOnlyRedis));
+  if (config.engine == Engine::redis && std::holds_alternative<Sync>(config.replication))
+    advice.push_back(say(kRedisCannotWait));
   return advice;
 }
 
