@@ -71,8 +71,13 @@ class Analyst {
     // A path to the beginning of a state does not show why it was still there when it was judged.
     const bool only_begins = groups.counted == Counted::events && result_.chain.steps.empty() &&
                              witness.event == kNoEvent && first.time < witness.time;
+    const bool is_plain_wait = groups.counted == Counted::jobs;
     // The parts of an outage only count which server a client tried.
     describe(std::move(groups), !shortfall || !reads_outage(*shortfall->operand));
+    // A pause before the time of the expectation does not explain the jobs that wait long after it.
+    const auto& opened = simulation_.judge().judgements()[expectation].opened;
+    if (is_plain_wait && !result_.bottleneck && opened && result_.groups.front().time < *opened)
+      result_.reason = {};
     if (!only_begins) return;
     add_gap({"unchanged", say(kGapLasts)});
     result_.reason = {};
@@ -257,7 +262,8 @@ class Analyst {
       if (const Row& row = at(stage.span.row); row.kind == Row::Kind::mark) group.marks.push_back(row.mark());
     group.time = path.time;
     if (const RowId end = path.cause.row; end != kNoRow) {
-      group.time = at(end).time;
+      // The sentence about a window counts the losses of the whole transfer.
+      if (path.cause.end != Cause::End::window) group.time = at(end).time;
       group.event = walker_.graph().event_of(end);
       if (const RowId sent = walker_.sending_of(end); sent != kNoRow)
         group.message = walker_.graph().event_of(sent);
@@ -432,12 +438,7 @@ Analysis analyse(const Simulation& simulation, const Story& story, std::size_t e
   if (confirmed.deadline && judgement.witness && story.graph() != nullptr)
     Analyst(simulation, story, confirmed, result)
         .analyse_lateness(judgement.witness->event, *confirmed.deadline);
-  // A state that began before its time, and without a fault, may last for another reason.
-  if (WhyChain& chain = result.chain; has_witness && judgement.witness->event == kNoEvent &&
-                                      chain.start == WhyChain::Start::event && !chain.steps.empty() &&
-                                      chain.steps.front().time < judgement.opened.value_or(kStart) &&
-                                      chain.faults_besides.empty() && chain.steps.back().fault == kNoFault)
-    chain.is_only_meanwhile = true;
+  if (has_witness && begins_too_early(result.chain, judgement)) result.chain.is_only_meanwhile = true;
   if (!withheld.holder.steps.empty() && result.reason.empty() &&
       (result.chain.steps.empty() || result.chain.is_only_meanwhile))
     result = {.chain = std::move(withheld.holder)};

@@ -86,6 +86,12 @@ std::vector<Analysis::Event> events_of(const WhyChain& chain, const Story& story
   return events;
 }
 
+bool begins_too_early(const WhyChain& chain, const Judgement& judgement) {
+  return judgement.witness->event == kNoEvent && chain.start == WhyChain::Start::event &&
+         !chain.steps.empty() && chain.steps.front().time < judgement.opened.value_or(kStart) &&
+         chain.faults_besides.empty() && chain.steps.back().fault == kNoFault;
+}
+
 void finish_with_chain(Analysis& result, const JudgedExpectation& judged, const Confirmed& confirmed) {
   const auto& [simulation, story, index] = judged;
   const Judgement& judgement = simulation.judge().judgements()[index];

@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "sim/causes/analysis.hpp"
+#include "sim/run/simulation.hpp"
 
 namespace netsplit::causes {
 
@@ -17,6 +18,10 @@ struct JudgedExpectation {
   const Story& story;
   std::size_t index = 0;
 };
+
+/// Whether the chain only shows how a state began, before its time and without a fault. The state may then
+/// last for another reason. Requires a witness.
+bool begins_too_early(const WhyChain& chain, const Judgement& judgement);
 
 /// Adds the steps, faults, marks and gaps of `result.chain`.
 void finish_with_chain(Analysis& result, const JudgedExpectation& judged, const Confirmed& confirmed);

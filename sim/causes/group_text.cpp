@@ -73,7 +73,9 @@ constexpr Text kMeanLoad{
     "Cada trabajo ocupa el cuello de botella {0} de media. En toda la ejecución llegan {1} trabajos por segundo."};
 constexpr Text kUsedBy{"The time of the bottleneck goes to {}.",
                        "El tiempo del cuello de botella lo consume {}."};
-constexpr Text kWorkOf{"{0} on {1}", "{0} en {1}"};
+constexpr Text kWorkOf{"the protocol {0} of {1}", "el protocolo {0} de {1}"};
+constexpr Text kHeldFor{"Whoever holds the bottleneck spends much of that time {0}.",
+                        "Quien ocupa el cuello de botella pasa buena parte de ese tiempo {0}."};
 constexpr Text kRetries{"Retries are {} of the work at the bottleneck.",
                         "Los reintentos son el {} del trabajo del cuello de botella."};
 constexpr Text kGapInHandler{"Gap: {0} does not record what became of the work in {1}.",
@@ -248,6 +250,17 @@ UserText PathText::users(RowId row, SimTime from, SimTime until) const {
 }
 
 UserText PathText::load(const Cause& cause) const {
+  UserText holders;
+  // Work at the resource's own node goes without saying.
+  for (const Stage& stage : cause.stages)
+    if (stage.role == Stage::Role::holders && stage.span.row != cause.resource)
+      holders = stage.span.kind == Span::Kind::work && at(stage.span.row).node == at(cause.resource).node
+                    ? UserText{}
+                    : say(kHeldFor, place(stage.span));
+  return joined(rates(cause), " ", holders);
+}
+
+UserText PathText::rates(const Cause& cause) const {
   const RowId id = cause.resource;
   struct Flow {
     double offered = 0, served = 0, jobs = 0;

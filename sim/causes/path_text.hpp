@@ -60,6 +60,7 @@ class PathText {
   UserText sentence(const Stage& stage) const;
   UserText deadline(RowId fired) const;
   UserText clause(const Cause& cause, const PathGroup& group, const Groups& groups) const;
+  UserText rates(const Cause& cause) const;
   UserText users(RowId row, SimTime from, SimTime until) const;
   UserText with_step(const UserText& text, FaultId fault) const;
 

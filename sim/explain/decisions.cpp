@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/causes/mark_reason.hpp"
+#include "sim/causes/silence_text.hpp"
 #include "sim/node/withheld.hpp"
 #include "sim/report/event_line.hpp"
 #include "sim/story/subjects.hpp"
@@ -57,6 +58,8 @@ class DecisionList {
         scope_(scope) {}
 
   Decisions select() {
+    for (const auto& [position, leads_to_result] : chain_.marks())
+      chain_names_.insert(info_of(mark_at(position)).name);
     std::vector<Happening> lines;
     for (Happening& line : make_happenings(simulation_, story_)) add_split_by_rule(std::move(line), lines);
     // A line of the chain stands for its kind, even if it is not the first one.
@@ -70,10 +73,13 @@ class DecisionList {
 
  private:
   const ToldMark& mark_at(std::uint32_t position) const { return story_.marks()[position]; }
+  const MarkInfo& info_of(const ToldMark& mark) const {
+    return blueprint_.protocols[mark.layer.index()]->marks[mark.index];
+  }
   bool has_step(const std::vector<FaultId>& steps, FaultId step) const { return may_blame(step, &steps); }
 
   bool is_refusal(const ToldMark& mark) const {
-    const auto entries = read_withheld(blueprint_.protocols[mark.layer.index()]->marks[mark.index]);
+    const auto entries = read_withheld(info_of(mark));
     return entries &&
            std::ranges::any_of(*entries, [](const Withheld& one) { return one.at != Withheld::At::others; });
   }
@@ -84,7 +90,12 @@ class DecisionList {
     return std::ranges::any_of(line.marks, [&](std::uint32_t mark) { return chain_.marks().contains(mark); });
   }
 
-  bool is_in_scope(const ToldMark& mark) const {
+  bool is_in_scope(std::uint32_t position) const {
+    const ToldMark& mark = mark_at(position);
+    if (scope_.asked_mark)
+      return position < *scope_.asked_mark && !rule_of(mark, blueprint_).empty() &&
+             !chain_names_.contains(info_of(mark).name) &&
+             std::ranges::any_of(mark.faults, [&](FaultId fault) { return has_step(scope_.needed, fault); });
     if (mark.time > scope_.until) return false;
     if (contains(scope_.named, mark.node) && is_refusal(mark)) return true;
     if (mark.time < scope_.from) return false;
@@ -94,6 +105,10 @@ class DecisionList {
 
   /// A line of several nodes may have lost their rules. Each rule of a highlighted line gets its own line.
   void add_split_by_rule(Happening line, std::vector<Happening>& lines) const {
+    if (scope_.asked_mark && !line.is_fault() && is_on_chain(line)) {
+      std::erase_if(line.marks, [&](std::uint32_t mark) { return !chain_.marks().contains(mark); });
+      word_line(story_, blueprint_, false, line);
+    }
     std::map<std::string, std::vector<std::uint32_t>> by_rule;
     if (line.marks.size() > 1 && (is_on_chain(line) || is_refusal(mark_at(line.marks.front()))))
       for (const std::uint32_t mark : line.marks)
@@ -139,7 +154,8 @@ class DecisionList {
   Candidate of_marks(const Happening& line) const {
     // The mark of the chain comes first, because a question about the line explains its first mark.
     std::vector<std::uint32_t> marks = line.marks;
-    std::ranges::stable_partition(marks, [&](std::uint32_t mark) { return chain_.marks().contains(mark); });
+    std::stable_partition(marks.begin(), marks.end(),
+                          [&](std::uint32_t mark) { return chain_.marks().contains(mark); });
     const ToldMark& mark = mark_at(marks.front());
     const auto link = chain_.marks().find(marks.front());
     const bool is_linked = link != chain_.marks().end(), refuses = is_refusal(mark);
@@ -151,7 +167,8 @@ class DecisionList {
                    .is_highlighted = is_linked || refuses,
                    .subject = MarkLine{marks}}};
     // "a downs b, because it decides to down b" adds little to the line before it.
-    const bool only_follows = !has_rule && mark.reason.kind == Reason::Kind::mark;
+    const bool only_follows =
+        !has_rule && mark.reason.kind == Reason::Kind::mark && mark_at(mark.reason.mark).event == mark.event;
     if (is_linked) one.priority = only_follows ? Priority::decision : Priority::on_chain;
     else if (refuses) one.priority = Priority::refusal;
     else if (!line.is_supporting && !mark.faults.empty())
@@ -159,6 +176,11 @@ class DecisionList {
     one.weight = is_linked && link->second ? 2 + int{has_rule} + int{refuses} : 1 + int{refuses};
     for (const std::uint32_t other : marks) add_node(one.step, mark_at(other).node);
     add_participants(mark, one.step);
+    // The report names only one of the silent nodes.
+    for (const Reason& reason : mark.further)
+      if (reason.absence && mark.misses_a_set && marks.size() == 1)
+        one.step.says =
+            joined(one.step.says, "; ", silence_in_brief(*reason.absence, story_, blueprint_, false));
     for (const causes::DurationPart& wait : scope_.waits)
       if (!wait.settings.empty() && std::ranges::count(marks, wait.mark) != 0)
         one.step.says =
@@ -196,7 +218,7 @@ class DecisionList {
     if (line.is_fault() && (is_linked || (line.time <= scope_.until && has_step(scope_.steps, line.fault))))
       kinds.emplace_back(NodeId{line.fault.value}, kNoLayer, static_cast<std::uint8_t>(line.kind));
     for (const std::uint32_t position : line.marks)
-      if (const ToldMark& mark = mark_at(position); is_linked || is_in_scope(mark))
+      if (const ToldMark& mark = mark_at(position); is_linked || is_in_scope(position))
         kinds.emplace_back(mark.node, mark.layer, mark.index);
     return kinds;
   }
@@ -270,10 +292,12 @@ class DecisionList {
     std::ranges::stable_sort(ranked, {},
                              [&](const Candidate* one) { return std::pair(one != quoted, one->priority); });
     ranked.resize(std::min(ranked.size(), kMostAnswerSteps));
-    Decisions decisions{.quoted = quoted == nullptr ? UserText{} : quoted->step.says};
-    for (auto& [place, one] : candidates_)
+    Decisions decisions;
+    for (auto& [place, one] : candidates_) {
+      if (&one == quoted) decisions.quoted = decisions.listed.size();
       (std::ranges::count(ranked, &one) != 0 ? decisions.listed : decisions.rest)
           .push_back(std::move(one.step));
+    }
     return decisions;
   }
 
@@ -291,8 +315,8 @@ class DecisionList {
   std::map<Place, Candidate> candidates_;
   /// Each value is a key of `candidates_`.
   std::map<MarkKind, Place> first_of_kind_;
-  /// The names of the marks among the candidates.
-  std::set<std::string> names_;
+  /// The names of the marks among the candidates, and of those on the chain.
+  std::set<std::string> names_, chain_names_;
 };
 
 }  // namespace

@@ -24,13 +24,16 @@ struct DecisionScope {
   NodeSet named{};
   /// The parts of a time. A line that ends one of them names its settings.
   std::vector<causes::DurationPart> waits{};
+  /// For a question about a mark: its position. The lines of the chain then have no other marks. Only earlier
+  /// decisions of other kinds are added, if a needed step led to them.
+  std::optional<std::uint32_t> asked_mark{};
 };
 
 struct Decisions {
   /// Both are in the order of time. `listed` has at most kMostAnswerSteps.
   std::vector<AnswerStep> listed{}, rest{};
-  /// The highlighted line that says most. Empty if no line is highlighted.
-  UserText quoted{};
+  /// The position in `listed` of the highlighted line that says most. Nothing if no line is highlighted.
+  std::optional<std::size_t> quoted{};
 };
 
 /// Keeps the first line of each kind for each node, with a count. The lines of the chain and the refusals get

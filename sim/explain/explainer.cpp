@@ -39,14 +39,6 @@ std::function<bool()> with_share(const KeepGoing& keep_going, std::function<doub
   return [&keep_going, share = std::move(share)] { return keep_going({true, share()}); };
 }
 
-/// The limits for a graph that includes `time`. `small` was full before that time.
-StoryLimits limits_around(SimTime time, const causes::Graph& small) {
-  constexpr std::size_t kTimesLarger = 8;
-  const Duration before = (std::min(small.until, time) - small.from) * 2;
-  return {.rows = kTimesLarger * StoryLimits{}.rows,
-          .rows_from = time - kStart > 2 * before ? time - before : kStart};
-}
-
 RerunResult::Outcome rerun_outcome(Verdict verdict) {
   if (verdict == Verdict::not_reached) return RerunResult::Outcome::not_reached;
   return verdict == Verdict::held ? RerunResult::Outcome::held : RerunResult::Outcome::failed;

@@ -138,6 +138,8 @@ struct Explanation {
   std::vector<AnswerStep> steps{};
   /// The steps of the timeline without which the subject does not happen.
   std::vector<FaultId> causes{};
+  /// The position of `sentence` among the steps.
+  std::optional<std::size_t> quoted_step{};
 };
 
 /// The text that `why` prints.

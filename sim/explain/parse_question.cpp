@@ -324,8 +324,12 @@ std::optional<WhyChain> step_called(const std::string& text, const Simulation& s
   for (const Trouble& trouble : story.troubles())
     if (within(why_trouble(simulation, story, trouble)))
       return why_stopped(simulation, story, trouble, trouble.begin);
-  for (std::size_t i = 0; simulation.judge().is_finished() && i < blueprint.scenario.expectations.size(); ++i)
-    if (auto found = within(why_expectation(simulation, story, i))) return found;
+  for (std::size_t i = 0; simulation.judge().is_finished() && i < blueprint.scenario.expectations.size();
+       ++i) {
+    const causes::Analysis analysis = causes::analyse(simulation, story, i);
+    for (const WhyChain& chain : {analysis.chain, analysis.chain_of_reason})
+      if (auto found = within(chain)) return found;
+  }
   for (std::uint32_t i = 0; i < story.marks().size(); ++i)
     if (auto found = within(why_mark(simulation, story, i))) return found;
   return {};
@@ -429,8 +433,7 @@ WhySubject SubjectSearch::result() const {
 }
 
 WhySubject SubjectSearch::line_of(const Explanation& answer) const {
-  constexpr Text kNoSuchLine{"there is no line {0}; the answer has {1}",
-                             "no existe la línea {0}; la respuesta tiene {1}"};
+  constexpr Text kNoSuchLine{"there is no line {0}; there are {1}", "no existe la línea {0}; hay {1}"};
   if (line_ == 0 || line_ > answer.steps.size())
     throw BadInput("why", say(kNoSuchLine, *line_, answer.steps.size()));
   return answer.steps[*line_ - 1].subject;

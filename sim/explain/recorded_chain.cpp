@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 
+#include "sim/causes/silence_text.hpp"
 #include "sim/causes/wanted_states.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/story/cause_graph.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/message_text.hpp"
+#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {
@@ -82,7 +85,8 @@ void RecordedChain::add_fault_at(FaultId fault, SimTime time) {
 
 void RecordedChain::add_event(AnswerStep event) {
   const auto is_same = [&](const AnswerStep& known) {
-    return known.time == event.time && known.says.en == event.says.en;
+    return std::tie(known.time, known.event, known.fault, known.nodes) ==
+           std::tie(event.time, event.event, event.fault, event.nodes);
   };
   if (std::ranges::any_of(events_, is_same)) return;
   auto& own = std::get<WhyChain>(event.subject);
@@ -143,6 +147,7 @@ void RecordedChain::add_largest_group(const causes::Analysis& analysis) {
   AnswerStep cause{.time = group.time, .says = group.says, .nodes = group.nodes, .event = group.event};
   if (group.message != kNoEvent) cause.messages.push_back(group.message);
   if (!group.faults.empty()) cause.subject = why_fault(simulation_, story_, group.faults.front());
+  if (analysis.bottleneck) std::get<WhyChain>(cause.subject).meanwhile = analysis.bottleneck->load;
   add_event(std::move(cause));
 }
 
@@ -157,6 +162,24 @@ void RecordedChain::add_longest_delay(NodeId to, SimTime until) {
         return true;
       });
   if (longest) add_if_delayed(*longest);
+}
+
+void RecordedChain::add_waiting_connections(SimTime until) {
+  for (const RetransmissionWait& wait : story_.backoffs()) {
+    const auto is_its_silence = [&](const auto& link) {
+      const ToldMark& mark = story_.marks()[link.first];
+      const auto& silence = mark.reason.absence;
+      return silence && mark.ended > until &&
+             std::minmax(silence->from, silence->to) == std::minmax(wait.from, wait.to);
+    };
+    if (wait.healed == kNoFault || wait.seen > until || wait.until <= until ||
+        std::ranges::none_of(marks_, is_its_silence))
+      continue;
+    add_event(
+        {.time = wait.seen,
+         .says = joined(fault_ends(wait.healed, blueprint_), "; ", backoff_text({&wait, 1}, blueprint_)),
+         .fault = wait.healed});
+  }
 }
 
 void RecordedChain::add_holders(std::size_t expectation) {

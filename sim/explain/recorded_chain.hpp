@@ -26,6 +26,8 @@ class RecordedChain {
   /// Adds the path of the largest group. Its cause becomes an event if it is a bottleneck, or if no mark was
   /// added before.
   void add_largest_group(const causes::Analysis& analysis);
+  /// Adds a connection that still waits at that time, if a silence of the chain lasts because of it.
+  void add_waiting_connections(SimTime until);
   /// If several nodes have a state that the failed expectation forbids, adds how each one got it.
   void add_holders(std::size_t expectation);
 

@@ -31,7 +31,7 @@ constexpr Text kWithSetting{"With {}", "Con {}"};
 constexpr Text kRemedyHolds{"{}, it holds", "{}, se cumple"};
 constexpr Text kRemedyFails{"{}, it still fails", "{}, sigue sin cumplirse"};
 constexpr Text kFullStop{"{}.", "{}."};
-constexpr Text kHoldsAlready{"from the beginning of its time", "desde que empieza su plazo"};
+constexpr Text kHoldsAlready{"{}, it holds at once", "{}, se cumple de inmediato"};
 constexpr Text kOnlyOutwaits{
     "{} is no remedy. It holds in this run, but fails with faults and gaps three times as long.",
     "{} no es un remedio. Funciona en esta ejecución, pero no con fallos e intervalos tres veces más largos."};
@@ -169,7 +169,9 @@ bool RemedySearch::judge_check() {
   if (kind == Check::Kind::other_time && !harm.empty()) return reject(kind);
   if (kind == Check::Kind::longer_faults) {
     if (judgement.verdict == Verdict::not_reached) return reject(Check::Kind::other_time);
-    attempt_.remedy.tested = say(kHoldsLonger);
+    const auto is_fault = [](const Step& step) { return effect_of(step.verb) != VerbEffect::gives_commands; };
+    if (std::ranges::any_of(simulation_.blueprint().scenario.timeline, is_fault))
+      attempt_.remedy.tested = say(kHoldsLonger);
     if (!harm.empty()) attempt_.remedy.price = joined(attempt_.remedy.price, " ", say(kLongerHarm, harm));
   }
   attempt_.checks.pop_back();
@@ -188,14 +190,15 @@ bool RemedySearch::judge_run() {
     return false;
   const UserText figure = figure_text(judgement, run.blueprint());
   if (!figure.empty()) remedy.measured = judgement.witness->readings.front().value->number;
-  remedy.says = joined(say(remedy.holds ? kRemedyHolds : kRemedyFails, remedy.says), ": ", figure);
-  if (remedy.holds && awaits() && judgement.took() == Duration{0}) {
-    // A state that only stays, and helps no request, is the state in name only.
-    const std::int64_t failed = ending_of(simulation_).requests.not_ok;
-    if (failed > 0 && 10 * ending_of(run).requests.not_ok > 9 * failed) return false;
-    remedy.says = joined(remedy.says, " ", say(kHoldsAlready));
-  }
-  remedy.says = say(kFullStop, remedy.says);
+  const bool holds_at_once = remedy.holds && awaits() && judgement.took() == Duration{0};
+  // A state that only stays, and helps no request, is the state in name only.
+  if (const std::int64_t failed = ending_of(simulation_).requests.not_ok;
+      holds_at_once && failed > 0 && 10 * ending_of(run).requests.not_ok > 9 * failed)
+    return false;
+  remedy.says =
+      say(kFullStop,
+          holds_at_once ? say(kHoldsAlready, remedy.says)
+                        : joined(say(remedy.holds ? kRemedyHolds : kRemedyFails, remedy.says), ": ", figure));
   if (remedy.holds) {
     const RemedyPrice price = price_of_change(simulation_, run, stated_);
     remedy.price = price.says;

@@ -73,6 +73,18 @@ RemedyLadder::Rung rung_of_step(const Lever& lever, std::int64_t factor, const B
   return rung;
 }
 
+/// `name` is a parameter of the layer, or "PROTOCOL.parameter" of another protocol.
+void add_named(std::string_view name, LayerId own, const Blueprint& blueprint,
+               std::vector<LayerParameter>& all) {
+  if (LayerParameter parameter(blueprint, own, std::string(name)); parameter.field() != nullptr)
+    return all.push_back(std::move(parameter));
+  const std::size_t dot = name.find('.');
+  for (LayerId layer{0}; dot != std::string_view::npos && layer.index() < blueprint.protocols.size();
+       ++layer.value)
+    if (blueprint.protocols[layer.index()]->name == name.substr(0, dot))
+      all.emplace_back(blueprint, layer, std::string(name.substr(dot + 1)));
+}
+
 class LadderList {
  public:
   explicit LadderList(const Blueprint& blueprint) : blueprint_(blueprint) {}
@@ -163,7 +175,7 @@ std::vector<LayerParameter> settings_of_steps(const std::vector<AnswerStep>& ste
     const ToldMark& mark = story.marks()[line->marks.front()];
     for (const std::string_view name :
          split_at_commas(blueprint.protocols[mark.layer.index()]->marks[mark.index].settings))
-      if (!name.empty()) named.emplace_back(blueprint, mark.layer, std::string(name));
+      add_named(name, mark.layer, blueprint, named);
   }
   return named;
 }

@@ -18,8 +18,8 @@ constexpr Text kRemedyCosts{"{0} {0:operation fails|operations fail} instead of 
                             "{0:falla|fallan} {0} {0:operación|operaciones} en vez de {1}"};
 constexpr Text kRemedySlows{"{0} needs up to {1} instead of {2} to react to a crash",
                             "{0} tarda hasta {1} en vez de {2} en reaccionar a una caída"};
-constexpr Text kRemedyDelays{"the slowest answer takes {0} instead of {1}",
-                             "la respuesta más lenta tarda {0} en vez de {1}"};
+constexpr Text kRemedyDelays{"the slowest successful answer takes {0} instead of {1}",
+                             "la respuesta correcta más lenta tarda {0} en vez de {1}"};
 constexpr Text kRemedyStops{"{0} more {0:node is|nodes are} down at the end",
                             "al final hay {0} {0:nodo caído|nodos caídos} más"};
 

@@ -13,7 +13,7 @@ namespace netsplit {
 namespace {
 
 constexpr Text kCauseIs{"Tested: without {0}, {1}.", "Comprobado: sin {0}, {1}."};
-constexpr Text kCausesAre{"Tested: without any one of {0}, {1}.",
+constexpr Text kCausesAre{"Tested: if any one of {0} is left out, {1}.",
                           "Comprobado: basta quitar uno de los fallos {0} y {1}."};
 constexpr Text kFigure{"{0} is {1}", "{0} vale {1}"};
 constexpr Text kCausesListed{"{0} and {1}", "{0} y {1}"};

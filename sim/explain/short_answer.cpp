@@ -22,7 +22,9 @@ constexpr Text kDetailsTitle{"Details", "Detalles"};
 
 /// The time of the failure, or the end of the state that the expectation is about.
 SimTime end_of_question(const Judgement& judgement, const AnswerParts& parts, const Simulation& simulation) {
-  if (parts.time) return parts.time->other_periods > Duration{0} ? simulation.now() : parts.time->until;
+  constexpr int kMainPeriod = 10;
+  if (const auto& time = parts.time)
+    return kMainPeriod * time->other_periods > time->until - time->from ? simulation.now() : time->until;
   return judgement.witness ? judgement.witness->time : simulation.now();
 }
 
@@ -65,14 +67,20 @@ Decisions decisions_of(const Explanation& answer, const AnswerParts& parts, cons
   const auto* const index = std::get_if<ExpectationIndex>(&answer.subject);
   if (index == nullptr) {
     chain.add(answer.chain);
-    const SimTime time = story.marks()[answer.chain.mark].time;
     return select_decisions(simulation, story, chain,
-                            {.steps = answer.causes, .needed = answer.causes, .until = time});
+                            {.steps = answer.causes,
+                             .needed = answer.causes,
+                             .from = kStart,
+                             .until = story.marks()[answer.chain.mark].time,
+                             .asked_mark = answer.chain.mark});
   }
   const Judgement& judgement = simulation.judge().judgements()[index->value];
   if (judgement.verdict == Verdict::not_reached) return {};
   chain.add(answer.analysis.chain);
-  if (judgement.verdict == Verdict::failed && judgement.witness) chain.add_holders(index->value);
+  if (judgement.verdict == Verdict::failed && judgement.witness) {
+    chain.add_holders(index->value);
+    if (judgement.witness->event == kNoEvent) chain.add_waiting_connections(judgement.witness->time);
+  }
   if (parts.time) chain.add(*parts.time);
   chain.add_largest_group(answer.analysis);
   return select_decisions(simulation, story, chain, scope_of(index->value, answer, parts, simulation));
@@ -118,8 +126,9 @@ void put_answer_first(Explanation& answer, const AnswerParts& parts, const Simul
   for (const UserText& finding : parts.findings) lines.push_back({AnswerKind::finding, finding});
   for (ExplanationLine& line : lines_of(decisions, story, simulation.blueprint()))
     lines.push_back(std::move(line));
-  answer.sentence = std::move(decisions.quoted);
   answer.steps = std::move(decisions.listed);
+  answer.quoted_step = decisions.quoted;
+  if (decisions.quoted) answer.sentence = answer.steps[*decisions.quoted].says;
   const auto has_marks = [](const AnswerStep& step) {
     return std::holds_alternative<MarkLine>(step.subject);
   };

@@ -4,8 +4,16 @@
 #include <utility>
 
 #include "sim/run/run_briefly.hpp"
+#include "sim/story/cause_graph.hpp"
 
 namespace netsplit {
+
+StoryLimits limits_around(SimTime time, const causes::Graph& small) {
+  constexpr std::size_t kTimesLarger = 8;
+  const Duration before = (std::min(small.until, time) - small.from) * 2;
+  return {.rows = kTimesLarger * StoryLimits{}.rows,
+          .rows_from = time - kStart > 2 * before ? time - before : kStart};
+}
 
 WatchedRun::WatchedRun(std::shared_ptr<const Blueprint> blueprint, bool fills_story,
                        const StoryLimits& limits)

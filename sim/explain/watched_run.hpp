@@ -10,6 +10,9 @@
 
 namespace netsplit {
 
+/// The limits for a graph that includes `time`. `small` was full before that time.
+StoryLimits limits_around(SimTime time, const causes::Graph& small);
+
 class WatchedRun {
  public:
   /// Without `fills_story`, the story stays empty and the run is faster.

@@ -1,5 +1,7 @@
 #include "sim/programs/remedies.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "sim/base/comma_list.hpp"
@@ -32,7 +34,7 @@ std::string remedy_value(const FieldInfo& field, const Line& value) {
   if (!number || *number < field.least.value_or(*number) || *number > field.most.value_or(*number))
     reject(kBadRemedyValue, field.name, excerpt(value.dump()));
   if (field.type == FieldType::duration) return to_text(to_quantity(Duration{*number}));
-  return field.is_decimal ? text : std::to_string(*number);
+  return field.is_decimal ? text : fmt::to_string(*number);
 }
 
 void read_remedy(const Line& remedy, FieldInfo& field) {

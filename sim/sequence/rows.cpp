@@ -365,8 +365,7 @@ void number_rows(const std::vector<AnswerStep>& steps, const StepLog& log, std::
       const Noted* const first = log.at(one.first);
       if (one.second.time != step.time) return false;
       if (first == nullptr) return step.event == kNoEvent && step.fault == kNoFault;
-      if (step.fault != kNoFault)
-        return first->record.kind == RecordKind::fault_begins && first->record.fault == step.fault;
+      if (step.fault != kNoFault) return first->record.node == kNobody && first->record.fault == step.fault;
       return noted != nullptr && one.first == noted->step;
     });
     if (row == rows.end()) {
@@ -440,7 +439,8 @@ Sequence sequence_of(const std::shared_ptr<const Blueprint>& blueprint, Focus fo
                              .apart = previous.apart});
     }
     const Noted* sending = row.sender == kNobody ? nullptr : log.at(log.at(number)->origin);
-    if (sending != nullptr && position.contains(sending->step)) row.sent_in = position[sending->step];
+    const auto sent = sending == nullptr ? position.end() : position.find(sending->step);
+    if (sent != position.end() && made.rows[sent->second].node == row.sender) row.sent_in = sent->second;
     position[number] = made.rows.size();
     made.rows.push_back(row);
   }

@@ -162,7 +162,7 @@ TEST_CASE("who does not do what was awaited is told by what it decided instead")
     "timeline": [{"name": "cut", "at": "30s", "split": "a..b | c..e"}],
     "expect": [{"eventually": "none of a..b: up", "within": "40s", "after": "cut"}]})");
   INFO(why);
-  CHECK(has(why, "Gap: "));
+  CHECK_FALSE(has(why, "Gap: "));
   CHECK(has(why, "as Down (auto-down)"));
 }
 
@@ -257,7 +257,7 @@ TEST_CASE("an overload that outlasts its cause is told from the retries that kee
     "expect": [{"eventually": "pay.queue < 10", "within": "30s", "after": "slow-db.end"}]})");
   INFO(text);
   CHECK(has(text, "the bottleneck is the wait for a worker at pay"));
-  CHECK(has(text, "Retries take "));
+  CHECK(has(text, "Retries are "));
   CHECK(has(text, "slow-db"));
 }
 

@@ -58,7 +58,7 @@ TEST_CASE("the slowest request is explained by the message that waited") {
     "expect": [{"finally": "max(load.response) < 5s"}]})");
   const WhyChain chain = why_expectation(run.simulation, run.story, 0);
   CHECK_FALSE(chain.is_only_meanwhile);
-  REQUIRE(chain.steps.size() == 3);
+  REQUIRE(chain.steps.size() == 2);
   CHECK_THAT(chain.steps.front().sentence.en, Catch::Contains("waiting at s1, which is paused"));
   CHECK(run.causes() == Names{"hangs"});
 }

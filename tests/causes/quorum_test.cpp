@@ -73,12 +73,12 @@ TEST_CASE("a state that never came about is explained by the missing quorum") {
       {"begins a change of members", "1 of 2 voters"});
 }
 
-TEST_CASE("a wait for a slow voter also leads back to the voter that is down") {
+TEST_CASE("a wait for a slow voter is listed with the voters that are down") {
   check_parts(
       answer_for({.servers = "a..e",
                   .timeline = R"({"at": "5s", "slow": "e", "factor": 400}, {"at": "10s", "crash": "b, d"})",
                   .expect = R"({"finally": "max(register.put.latency) < 200ms"})"}),
-      {"400 times slower", "was down"});
+      {"400 times slower", "b and d are down", "the disk at e"});
 }
 
 TEST_CASE("a refusal leads back to the fault that made its state last") {

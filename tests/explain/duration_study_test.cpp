@@ -1,4 +1,4 @@
-// Durations, the settings behind their parts, and remedies that no protocol declares.
+// Durations, the settings behind their parts, and the remedies among them.
 
 #include <fmt/format.h>
 
@@ -56,12 +56,17 @@ TEST_CASE("each part of a failover follows the setting that it names") {
   CHECK(part_naming("removal-margin", failover_answer({.margin = 17})) == 17s);
 }
 
-TEST_CASE("why finds a timeout that no protocol declares as a remedy") {
-  const Explanation answer = failover_answer({.limit = 27});
-  REQUIRE_FALSE(answer.remedies.empty());
-  CHECK(answer.remedies.front().setting == "split-brain.stable-after");
-  CHECK(answer.remedies.front().value == "10s");
+TEST_CASE("a remedy never shortens a safety margin") {
+  // Half of either margin would meet the limit.
   CHECK(failover_answer({.stable_after = 10}).analysis.groups.back().took < 27s);
+  for (const Remedy& remedy : failover_answer({.limit = 27}).remedies) {
+    CHECK(remedy.setting != "split-brain.stable-after");
+    CHECK(remedy.setting != "singleton.removal-margin");
+  }
+  const Explanation slow_detector = failover_answer({.pause = 24, .limit = 45});
+  REQUIRE_FALSE(slow_detector.remedies.empty());
+  CHECK(slow_detector.remedies.front().setting == "phi-accrual.acceptable-heartbeat-pause");
+  CHECK(slow_detector.remedies.front().holds);
 }
 
 }  // namespace netsplit::test

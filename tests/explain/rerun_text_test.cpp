@@ -43,7 +43,7 @@ TEST_CASE("a repair is not to blame for the requests that failed before it") {
               "u": {"stack": [{"load": {"targets": "s", "rate": "20/s", "patience": "1s"}}]}},
     "timeline": [{"name": "dies", "at": "20s", "crash": "s"}, {"name": "again", "at": "30s", "restart": "s"}],
     "expect": [{"finally": "request.unknown == 0"}]})") ==
-        "Tested: without «dies», the expectation holds.\n");
+        "Tested: without «dies», the expectation holds: request.unknown is 0.\n");
 }
 
 }  // namespace

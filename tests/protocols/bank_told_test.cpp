@@ -106,7 +106,7 @@ TEST_CASE("a wrong balance is traced to the events that a power cut took from th
   CHECK(tells(why, "a balance of account 7"));
   CHECK(tells(why, "database replays account-7 without"));
   CHECK(tells(why, "database has lost 214 confirmed events"));
-  CHECK(tells(why, "database was down because of «power cut»"));
+  CHECK(tells(why, "«power cut» begins: database is down"));
 }
 
 TEST_CASE("expectations about money fail where it is lost, and where no books could tell") {

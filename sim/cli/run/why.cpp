@@ -26,13 +26,13 @@ void hide_details(Explanation& explanation, const Terminal& terminal) {
       std::erase_if(explanation.lines, [](const ExplanationLine& line) { return line.is_minor; }) != 0;
   const auto* const index = std::get_if<ExpectationIndex>(&explanation.subject);
   const auto& steps = explanation.steps;
-  const auto last =
-      std::find_if(steps.rbegin(), steps.rend(), [](const auto& one) { return one.is_highlighted; });
   const std::size_t first = explanation.lines.size();
-  if (last != steps.rend()) explanation.lines.push_back({.text = say(kHighlightLegend)});
-  if (last != steps.rend() && index != nullptr)
-    explanation.lines.push_back({ExplanationLine::Kind::status,
-                                 say(kAskLine, terminal.program, index->value + 1, steps.rend() - last)});
+  if (std::ranges::any_of(steps, &AnswerStep::is_highlighted))
+    explanation.lines.push_back({.text = say(kHighlightLegend)});
+  if (const auto quoted = explanation.quoted_step;
+      index != nullptr && quoted && std::holds_alternative<MarkLine>(steps[*quoted].subject))
+    explanation.lines.push_back(
+        {ExplanationLine::Kind::status, say(kAskLine, terminal.program, index->value + 1, *quoted + 1)});
   if (has_details) explanation.lines.push_back({.text = say(kSeeDetails)});
   if (first < explanation.lines.size()) explanation.lines[first].begins_paragraph = true;
 }

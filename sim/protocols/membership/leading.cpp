@@ -25,7 +25,6 @@ std::int64_t milliseconds(LocalTime t) { return t.time_since_epoch() / std::chro
 }  // namespace
 
 void ClusterMembership::lead(Ctx& ctx) {
-  note_absent_members(ctx);
   bool is_blocked = false;
   if (state_.is_leader(state_.self)) {
     const Duration waits = ctx.config().allow_weakly_up_members;
@@ -66,19 +65,6 @@ void ClusterMembership::note_too_few_members(Ctx& ctx) {
   rounds_without_members_ = keeps_waiting ? rounds_without_members_ + 1 : 0;
   if (rounds_without_members_ == kRoundsOfNormalStart)
     ctx.mark(TooFewMembers{members.size(), ctx.config().min_nr_of_members});
-}
-
-void ClusterMembership::note_absent_members(Ctx& ctx) {
-  // A process that restarts at once has joined again by then.
-  constexpr std::uint32_t kRoundsOfRestart = 20;
-  std::erase_if(expelled_, [&](const Expelled& one) {
-    return one.rounds == kRoundsOfRestart || contains(members_, one.node);
-  });
-  for (Expelled& one : expelled_) {
-    if (++one.rounds < kRoundsOfRestart) continue;
-    ctx.mark(KeepsOut{one.node}, {.says = say(KeepsOut::because), .marks = {one.removal}});
-    ctx.follow({});
-  }
 }
 
 /// One report of an unreachable member is enough to block a round, so the oldest one stands for all.
@@ -154,12 +140,8 @@ void ClusterMembership::act_on_convergence(Ctx& ctx) {
   if (prunes) next = next.with_tombstones_after(oldest_tombstone);
   for (const Member& m : changed)
     if (m.status == MemberStatus::up) ctx.mark(Promoted{m.id.node});
-  for (const UniqueAddress& id : gone) {
-    const Member& member = *gossip.member(id);
-    ctx.mark(Removed{id.node, is_former(member) ? 1U : 0U}, departure_of(id.node));
-    if (member.status == MemberStatus::down && !is_former(member))
-      expelled_.push_back({id.node, ctx.last_mark()});
-  }
+  for (const UniqueAddress& id : gone)
+    ctx.mark(Removed{id.node, is_former(*gossip.member(id)) ? 1U : 0U}, departure_of(id.node));
   exiting_confirmed_ = set_difference(exiting_confirmed_, confirmed);
   const Member* self = next.member(state_.self);
   const bool exits_now = !exiting_ && self != nullptr && self->status == MemberStatus::exiting;

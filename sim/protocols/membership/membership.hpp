@@ -131,7 +131,7 @@ struct ClusterMembership : Membership, ClusterView {
   using MayUse = List<LifeWatch, k8s::OwnPod>;
   using Provides = List<Membership, ClusterView>;
   using Marks = List<Joined, Promoted, WeaklyPromoted, Downed, Removed, ShutDown, Exited, Stuck,
-                     BootstrapWaits, JoinFailed, SeedsSilent, TooFewMembers, SeedAnswers, KeepsOut>;
+                     BootstrapWaits, JoinFailed, SeedsSilent, TooFewMembers, SeedAnswers>;
   using Commands = List<DownCommand, LeaveCommand>;
   /// A node that was downed or leaves stops by itself.
   static constexpr bool may_exit = true, depends_on_name = true;
@@ -270,7 +270,6 @@ struct ClusterMembership : Membership, ClusterView {
   void tell_who_blocks(Ctx& ctx) const;
   void act_on_convergence(Ctx& ctx);
   void note_too_few_members(Ctx& ctx);
-  void note_absent_members(Ctx& ctx);
   void move_weakly_up(Ctx& ctx);
   /// That the member had to go is why something is done with it.
   Because departure_of(NodeId member) const;
@@ -337,14 +336,6 @@ struct ClusterMembership : Membership, ClusterView {
   /// The events in which the members that blocked these rounds were found unreachable.
   std::vector<EventId> blocked_by_;
   std::uint32_t rounds_down_ = 0;
-  /// A downed member that this node has removed as the leader.
-  struct Expelled {
-    NodeId node;
-    MarkId removal;
-    std::uint32_t rounds = 0;
-  };
-  /// Each one stays until it returns or KeepsOut is marked.
-  std::vector<Expelled> expelled_;
 
   MemberStatus status_ = MemberStatus::removed;
   std::uint64_t stamp_ = 0;

@@ -172,8 +172,9 @@ struct Removed {
   static constexpr std::string_view comes_of = "downed";
   static constexpr Text says{"{node} removes {former:the previous instance of |}{member}",
                              "{node} expulsa del clúster a {former:la instancia anterior de |}{member}"};
-  static constexpr Text because{"{nodes:it is the leader|they are leaders} and the remaining members agree",
-                                "{nodes:es el líder|son líderes} y los miembros que quedan están de acuerdo"};
+  static constexpr Text because{
+      "{nodes:it is the leader|they are leaders} and the remaining members agree{former:|; to return, a member must restart}",
+      "{nodes:es el líder|son líderes} y los miembros que quedan están de acuerdo{former:|; para volver, un miembro debe reiniciarse}"};
   NodeId member;
   std::uint32_t former = 0;
   static void fields(Fields<Removed>& f) {
@@ -258,21 +259,6 @@ struct TooFewMembers {
   static void fields(Fields<TooFewMembers>& f) {
     f("members", &TooFewMembers::members, {"the members so far", "los miembros hasta ahora"});
     f("needed", &TooFewMembers::needed, {"the required number", "el número necesario"});
-  }
-};
-
-/// Mark: a member that this node downed and removed has not returned for a while.
-struct KeepsOut {
-  static constexpr std::string_view name = "stays-removed";
-  static constexpr std::string_view spanish = "sigue fuera";
-  static constexpr std::string_view withholds = "peers.members, peers.up-members";
-  static constexpr bool in_fingerprint = false;
-  static constexpr Text says{"{node} does not take {member} back", "{node} no readmite a {member}"};
-  static constexpr Text because{"a removed member must restart to join again",
-                                "un miembro expulsado debe reiniciarse para volver a entrar"};
-  NodeId member = kNobody;
-  static void fields(Fields<KeepsOut>& f) {
-    f("member", &KeepsOut::member, {"the removed member", "el miembro expulsado"});
   }
 };
 

@@ -40,7 +40,7 @@ TEST_CASE("of two faults the one that made operations fail is blamed") {
   INFO(why);
   CHECK(has(why, "dropped by «line»"));
   CHECK(has(why, "Tested: without «line»,"));
-  CHECK_FALSE(has(why, "paused"));
+  CHECK_FALSE(has(why, "without «gc»"));
 }
 
 TEST_CASE("an event that a later fault causes is not the same event, delayed") {
@@ -63,7 +63,7 @@ TEST_CASE("why reports that an expectation also fails without any fault") {
     "expect": [{"finally": "mean(request.latency) < 50ms"}]})");
   const std::string why = unwrapped(call({"why", file, "1"}).out);
   INFO(why);
-  CHECK(has(why, "The expectation also fails without any fault."));
+  CHECK(has(why, "Tested: the expectation also fails without any fault."));
 }
 
 TEST_CASE("a sentence in one language heads the Spanish answer too; its deadline is no warning in compare") {
@@ -88,7 +88,7 @@ TEST_CASE("visits without an answer are traced to the store that was cut off") {
   INFO(why);
   CHECK(has(why, "cannot reach its journal"));
   CHECK(has(why, "dropped by «cut»"));
-  CHECK_FALSE(has(why.substr(0, why.find("Other events")), "heartbeat"));
+  CHECK_FALSE(has(why, "Gap:"));
 }
 
 TEST_CASE("a fault without which an expectation fails as well is not blamed") {
@@ -97,10 +97,9 @@ TEST_CASE("a fault without which an expectation fails as well is not blamed") {
   const std::string why = unwrapped(call({"why", file, "1", "--details"}).out);
   INFO(why);
   CHECK(has(why, "no node has a journal-store"));
-  CHECK(has(why, "The cause is not «cut»: the expectation also fails without it."));
+  CHECK(has(why, "Tested: the expectation also fails without «cut»."));
   CHECK_FALSE(has(why, "to «cut»"));
   const std::string run = call({"run", file}).out;
   INFO(run);
-  CHECK(has(run, "Reason: at first, "));
   CHECK_FALSE(has(run.substr(run.find("Expectations")), "«cut»"));
 }

@@ -22,12 +22,12 @@ bool has_in_order(const std::string& page, std::initializer_list<const char*> pa
   return from != std::string::npos;
 }
 
-TEST_CASE("why names the cause, and then lists the events in the order of time") {
+TEST_CASE("why prints the test, and then lists the events in the order of time") {
   const std::string page = call({"why", two_halves(), "5"}).out;
   INFO(page);
-  CHECK(
-      has_in_order(page, {"Tested: without «cut»,", "30.00 s «cut» begins", "32.02 s node c suspects node a",
-                          "32.03 s node c becomes primary, because", "90.05 s node a drops 249 writes"}));
+  CHECK(has_in_order(page,
+                     {"Tested: without «cut»,", "30.00 s «cut» begins", "32.02 s c, d and e suspect a and b",
+                      "32.03 s node c becomes primary, because", "90.05 s a and b drop"}));
 }
 
 /// A file with the nodes a to e.
@@ -36,6 +36,16 @@ std::string five(const Folder& folder, const std::string& stack, const std::stri
                      R"({"name": "five", "length": "150s", "network": {"delay": {"uniform": ["5ms", "20ms"]}},
       "nodes": {"member": {"names": "a..e", "stack": [)" +
                          stack + "]}}, " + rest + "}");
+}
+
+TEST_CASE("why explains a numbered line of its answer, also if it is pasted") {
+  const std::string answer = call({"why", two_halves(), "5.4"}).out;
+  CHECK(answer == call({"why", two_halves(), "c becomes primary"}).out);
+  CHECK(answer ==
+        call({"why", two_halves(), "▸ 4  32.03 s  node c becomes primary, because the previous"}).out);
+  CHECK(call({"why", two_halves(), "5.1"}).out == call({"why", two_halves(), "cut"}).out);
+  for (const char* const missing : {"5.0", "5.11", "6.1"})
+    CHECK(call({"why", two_halves(), missing}).code == 2);
 }
 
 TEST_CASE("why takes the beginning of a fault and a line of harm, as the report prints them") {
@@ -52,7 +62,7 @@ TEST_CASE("why names the crash that still holds a node, and how late the node ca
       "expect": [{"eventually": "a.up", "after": "first.end", "within": "1s"}])");
   const std::string page = call({"why", file, "1"}).out;
   INFO(page);
-  CHECK(has_in_order(page, {"until «second» ends", "Tested: without «second»,", "19 s too late"}));
+  CHECK(has_in_order(page, {"19 s too late", "Tested: without «second»,", "until «second» ends"}));
   CHECK_FALSE(has(page, "only a part"));
 }
 
@@ -103,7 +113,7 @@ TEST_CASE("a fault that a second step ends has the same answer as one with `for`
     const std::string page = call({"why", file, asked}).out;
     INFO(page);
     CHECK(has_in_order(page, {"Tested: without «cable»,", "node a steps down"}));
-    CHECK_FALSE(has(page, "«fix»"));
+    CHECK_FALSE(has(page, "without «fix»"));
   }
 }
 

@@ -75,6 +75,7 @@ std::vector<std::string> listed_events(const std::string& page) {
   bool is_open = false;
   std::istringstream lines(page);
   for (std::string line; std::getline(lines, line);) {
+    if (begins(line, "▸")) line.replace(0, std::string("▸").size(), " ");
     const std::string text = unwrapped(line);
     const bool has_time = begins(line, "  ") && line.find(" s  ") < 14;
     is_open = has_time || (is_open && begins(line, "     ") && !begins(text, "("));
@@ -171,7 +172,6 @@ TEST_CASE("why answers each line of its own answer about an expectation") {
   const std::vector<std::string> events = listed_events(run.why("1").out);
   REQUIRE(events.size() >= 2);
   for (const std::string& event : events) {
-    if (event.ends_with("the expectation fails")) continue;
     const Ended answer = run.why(event);
     INFO(event << "\n" << answer.out << answer.err);
     CHECK(faults_in(answer) == "outage");

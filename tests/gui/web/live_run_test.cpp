@@ -285,7 +285,7 @@ TEST_CASE("a cluster that has downed itself is explained by that decision") {
        {{"verb", "crash"}, {"chosen", Json::array({Json(4)})}, {"at", 30'000'000}, {"keeps", true}});
   CHECK(answer_of(run, question).at("/run/result/lead/0")->text() == "at the end: nobody serves");
   const Json why = first_reason_of_result(run);
-  CHECK(why.at("/lines/1/2/0")->text().find("minority: 2 of 5") != std::string::npos);
+  CHECK(to_json_text(*why.find("steps")).find("minority: 2 of 5") != std::string::npos);
 }
 
 TEST_CASE("a page warns of a fault on a node that nobody talks to") {

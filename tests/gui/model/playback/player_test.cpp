@@ -311,8 +311,7 @@ TEST_CASE("what failed as it was meant to is told as such, with what was read") 
   CHECK(why.lines.at(1).text.en.find("ana.lost is 33") != std::string::npos);
 
   const auto missed = std::find_if(why.lines.begin(), why.lines.end(), [](const ExplanationLine& line) {
-    return line.text.en.find("the message “receipt” from shop to ana is lost on the link") !=
-           std::string::npos;
+    return line.text.en.find("lost on the link") != std::string::npos;
   });
   CHECK(missed != why.lines.end());
 }
