@@ -62,7 +62,8 @@ constexpr std::string_view kMarksAfterStorms =
     "eviction-waits, evictions-stop, keeps-upstream, keeps-waiting, metrics-missing, no-demotion, "
     "order-repeated, retry-budget-spent, retry-overload, retry-overload-ends, rollout-waits, "
     "scale-up-waits, sighting-ignored, stale-endpoint, stays-removed, unchecked-target, vote-ignored, "
-    "yields-to-failsafe";
+    "yields-to-failsafe, "
+    "cpu-below-target, dependency-still-skipped, learner-waits, restart-unsuspected, write-outdated";
 
 std::vector<std::string> names_in(const Scenario& scenario) {
   std::vector<std::string> names;

@@ -14,14 +14,14 @@ namespace netsplit::acting {
 /// Command: the actors of this kind begin to live on this node, as others than those that did before.
 struct Start {
   static constexpr std::string_view name = "start";
-  static constexpr Text says{"{node} starts its actors", "{node} arranca sus actores"};
+  static constexpr Text says{"{node} starts {nodes:its|their} actors", "{node} arranca sus actores"};
   static constexpr Text help{"start the actors of this kind on this node",
                              "arranca los actores de esta clase en este nodo"};
 };
 /// Command: they are stopped.
 struct Halt {
   static constexpr std::string_view name = "stop";
-  static constexpr Text says{"{node} stops its actors", "{node} detiene sus actores"};
+  static constexpr Text says{"{node} stops {nodes:its|their} actors", "{node} detiene sus actores"};
   static constexpr Text help{"stop the actors of this kind", "detiene los actores de esta clase"};
 };
 

@@ -61,7 +61,7 @@ struct StoreSilent {
   static constexpr std::string_view name = "store-silent";
   static constexpr std::string_view spanish = "sin diario";
   static constexpr std::string_view settings = "call-timeout, recovery-event-timeout";
-  static constexpr Text says{"{node} cannot reach its journal: {entity} stops",
+  static constexpr Text says{"{node} cannot reach {nodes:its|their} journal: {entity} stops",
                              "{node} no alcanza su diario: {entity} se detiene"};
   Label entity;
   static void fields(Fields<StoreSilent>& f);
@@ -72,7 +72,8 @@ struct StoreBack {
   static constexpr std::string_view name = "store-back";
   static constexpr std::string_view spanish = "con diario";
   static constexpr std::string_view ends = "store-silent";
-  static constexpr Text says{"{node} reaches its journal again", "{node} vuelve a alcanzar su diario"};
+  static constexpr Text says{"{node} reaches {nodes:its|their} journal again",
+                             "{node} vuelve a alcanzar su diario"};
   static constexpr Text because{
       "{stopped} {stopped:entity has|entities have} stopped meanwhile",
       "entretanto se {stopped:detuvo|detuvieron} {stopped} {stopped:entidad|entidades}"};

@@ -23,8 +23,8 @@ struct Unsynced {
   static constexpr std::string_view settings = "sync";
   static constexpr Text says{"{node} has lost {count} confirmed {count:event|events}",
                              "{node} ha perdido {count} {count:evento confirmado|eventos confirmados}"};
-  static constexpr Text because{"they had not been synced to the disk when it crashed",
-                                "aún no se habían sincronizado con el disco cuando cayó"};
+  static constexpr Text because{"they had not been synced to the disk when {nodes:it|the nodes} crashed",
+                                "aún no se habían sincronizado con el disco cuando {nodes:cayó|cayeron}"};
   std::uint64_t count = 0;
   static void fields(Fields<Unsynced>& f);
 };

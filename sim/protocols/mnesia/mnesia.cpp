@@ -19,8 +19,13 @@ constexpr Text kWhileRunning{"each has seen the other go down (running_partition
     kAllWait{"all replicas run, and none has the table",
              "todas las réplicas están en marcha, y ninguna tiene la tabla"},
     kForced{"force_load_table was called", "se ha llamado a force_load_table"},
-    kMayBeNewer{"a node that does not run may have newer data",
-                "un nodo que no está en marcha puede tener datos más recientes"},
+    kMayBeNewer{
+        "{1} {0:was|were} still running when it stopped, and may have newer data",
+        "{1} {0:seguía|seguían} en marcha cuando se paró, y {0:puede|pueden} tener datos más recientes"},
+    kAllMustRun{
+        "no running node knows that it stopped last, so {1} must run too",
+        "ningún nodo en marcha sabe que fue el último en pararse, así que también {0:debe|deben} arrancar {1}"},
+    kNodeName{"node {}", "«{}»"}, kNextName{"{}, {}", "{}, {}"}, kLastName{"{} and {}", "{} y {}"},
     kNoMaster{"no master node has the table", "ningún nodo maestro tiene la tabla"},
     kUnjoined{"it cannot connect to {}, which runs with the other nodes",
               "no logra conectar con «{}», que funciona con los demás nodos"};
@@ -213,8 +218,27 @@ void Mnesia::load(Ctx& ctx) {
   };
   if (masters_.empty() && all_run && std::ranges::all_of(peers_, comes_later)) return load_own(ctx, kAllWait);
   if (phase_ == Phase::waiting) return;
-  if (!all_run) ctx.mark(Waits{}, {say(masters_.empty() ? kMayBeNewer : kNoMaster), {started_}});
+  if (!all_run) ctx.mark(Waits{}, {why_waiting(ctx), {started_}});
   enter(ctx, Phase::waiting);
+}
+
+/// Names the absent nodes that this node has not seen go down, or else all absent nodes. Requires one.
+UserText Mnesia::why_waiting(const Ctx& ctx) const {
+  if (!masters_.empty()) return say(kNoMaster);
+  NodeSet absent, later;
+  for (const NodeId node : ctx.peers()) {
+    if (node == self_ || peers_.contains(node)) continue;
+    absent.push_back(node);
+    if (!durable.down.contains(node)) later.push_back(node);
+  }
+  const NodeSet& awaited = later.empty() ? absent : later;
+  UserText names;
+  for (const NodeId node : awaited) {
+    const UserText one = say(kNodeName, ctx.name_of(node));
+    const Text& joined = node == awaited.back() ? kLastName : kNextName;
+    names = names.empty() ? one : say(joined, names, one);
+  }
+  return say(later.empty() ? kAllMustRun : kMayBeNewer, awaited.size(), names);
 }
 
 void Mnesia::load_own(Ctx& ctx, const Text& why) {

@@ -142,6 +142,7 @@ struct Mnesia {
   void load_own(Ctx& ctx, const Text& why);
   void enter(Ctx& ctx, Phase phase);
   NodeSet running() const;
+  UserText why_waiting(const Ctx& ctx) const;
   NodeSet replicas() const;
 
   // Writes and their locks: transactions.cpp.

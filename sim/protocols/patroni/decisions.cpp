@@ -23,8 +23,9 @@ constexpr Text kWithoutStore{"its leader key may expire", "su clave de líder pu
     kNoFailoverTag{"it has the tag nofailover", "tiene la etiqueta nofailover"},
     kUnknownToLeader{"the last leader did not list it for the failsafe mode",
                      "el último líder no lo incluyó en la lista del modo failsafe"},
-    kLagging{"its server lacks {} writes, which exceeds maximum-lag-on-failover",
-             "a su servidor le faltan {} escrituras, más de lo que permite maximum-lag-on-failover"};
+    kLagging{
+        "its server is {0} {0:write|writes} behind the leader's last stored position, which exceeds maximum-lag-on-failover",
+        "su servidor va {0} {0:escritura|escrituras} por detrás de la última posición que guardó el líder, más de lo que permite maximum-lag-on-failover"};
 
 }  // namespace
 

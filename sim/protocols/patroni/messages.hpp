@@ -119,8 +119,8 @@ struct YieldsToFailsafe {
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} does not compete for the free leader key",
                              "{node} no compite por la clave de líder, que está libre"};
-  static constexpr Text because{"a primary in failsafe mode has called it within ttl",
-                                "un primario en modo failsafe lo ha llamado hace menos de ttl"};
+  static constexpr Text because{"a primary in failsafe mode has called {nodes:it|them} within ttl",
+                                "un primario en modo failsafe {nodes:lo|los} ha llamado hace menos de ttl"};
   NodeId server = kNobody;
   static void fields(Fields<YieldsToFailsafe>& f) {
     f("server", &YieldsToFailsafe::server, {"its server", "su servidor"});

@@ -167,8 +167,9 @@ struct Rewound {
   static constexpr std::string_view settings = "replication, min-replicas-to-write";
   static constexpr Text says{"{node} drops {count} {count:write|writes}",
                              "{node} descarta {count} {count:escritura|escrituras}"};
-  static constexpr Text because{"{primary}, which it follows now, does not have {count:it|them}",
-                                "{primary}, a quien sigue ahora, no {count:la|las} tiene"};
+  static constexpr Text because{
+      "{primary}, which {nodes:it follows|they follow} now, does not have {count:it|them}",
+      "{primary}, a quien {nodes:sigue|siguen} ahora, no {count:la|las} tiene"};
   std::uint64_t count = 0;
   NodeId primary;
   static void fields(Fields<Rewound>& f) {
@@ -183,9 +184,10 @@ struct StayedOut {
   static constexpr std::string_view spanish = "queda fuera";
   static constexpr std::string_view comes_of = "promote";
   static constexpr std::string_view withholds = "node.streaming, node.received, node.applied";
-  static constexpr std::string_view settings = "rewinds";
-  static constexpr Text says{"{node} does not follow {primary}, which lacks {count} of its writes",
-                             "{node} no sigue a {primary}, que no tiene {count} de sus escrituras"};
+  static constexpr std::string_view settings = "rewinds, patroni.use-pg-rewind";
+  static constexpr Text says{
+      "{node} does not follow {primary}, which lacks {count} {nodes:of its writes|of the writes of each}",
+      "{node} no sigue a {primary}, que no tiene {count} de {nodes:sus escrituras|las escrituras de cada uno}"};
   std::uint64_t count = 0;
   NodeId primary;
   static void fields(Fields<StayedOut>& f) {
@@ -202,8 +204,8 @@ struct LeftBehind {
   static constexpr std::string_view withholds = "node.streaming, node.received, node.applied";
   static constexpr std::string_view settings = "log-keep";
   static constexpr Text says{
-      "{node} cannot catch up with {primary}: it lacks {count} {count:write|writes}",
-      "{node} ya no puede alcanzar a {primary}: le {count:falta|faltan} {count} {count:escritura|escrituras}"};
+      "{node} cannot catch up with {primary}: {nodes:it lacks|each lacks} {count} {count:write|writes}",
+      "{node} ya no puede alcanzar a {primary}: {nodes:le|a cada uno le} {count:falta|faltan} {count} {count:escritura|escrituras}"};
   static constexpr Text because{"the log no longer has all of them", "el registro ya no las tiene todas"};
   std::uint64_t count = 0;
   NodeId primary;
@@ -221,8 +223,9 @@ struct Forgot {
   static constexpr std::string_view settings = "flush-delay";
   static constexpr Text says{"{node} has lost {count} {count:write|writes}",
                              "{node} ha perdido {count} {count:escritura|escrituras}"};
-  static constexpr Text because{"{count:it was|they were} not on its disk yet when it crashed",
-                                "aún no {count:estaba|estaban} en su disco cuando cayó"};
+  static constexpr Text because{
+      "{count:it was|they were} not on {nodes:its disk yet when it|their disks yet when they} crashed",
+      "aún no {count:estaba|estaban} en {nodes:su disco cuando cayó|sus discos cuando cayeron}"};
   std::uint64_t count = 0;
   static void fields(Fields<Forgot>& f) {
     f("count", &Forgot::count, {"writes that it had accepted", "escrituras que había aceptado"});
@@ -236,8 +239,9 @@ struct StartsEmpty {
   static constexpr std::string_view withholds = "node.received, node.applied";
   static constexpr bool in_fingerprint = false;
   static constexpr std::string_view settings = "appendonly";
-  static constexpr Text says{"{node} restarts without its {count} {count:write|writes}",
-                             "{node} se reinicia sin {count:su escritura|sus {count} escrituras}"};
+  static constexpr Text says{
+      "{node} restarts without {nodes:its|their} {count} {count:write|writes}{nodes:| each}",
+      "{node} se reinicia sin {count:su escritura|sus {count} escrituras}{nodes:| cada uno}"};
   static constexpr Text because{"appendonly is off", "appendonly está desactivado"};
   std::uint64_t count = 0;
   static void fields(Fields<StartsEmpty>& f) {

@@ -149,12 +149,35 @@ struct Forgets {
   static constexpr std::string_view settings = "sync";
   static constexpr Text says{"{node} has lost the last writes of {count} {count:key|keys}",
                              "{node} ha perdido las últimas escrituras de {count} {count:clave|claves}"};
-  static constexpr Text because{"they had not been synced to the disk when it crashed",
-                                "aún no se habían sincronizado con el disco cuando cayó"};
+  static constexpr Text because{"they had not been synced to the disk when {nodes:it|the nodes} crashed",
+                                "aún no se habían sincronizado con el disco cuando {nodes:cayó|cayeron}"};
   std::uint32_t count = 0;
   static void fields(Fields<Forgets>& f) {
     f("count", &Forgets::count,
       {"keys that lost their newest value", "claves que perdieron su valor más reciente"});
+  }
+};
+
+/// Mark: a coordinator already stores an earlier write with a later timestamp. Marked again only after a
+/// minute without such a write.
+struct WriteOutdated {
+  static constexpr std::string_view name = "write-outdated";
+  static constexpr std::string_view spanish = "escritura atrasada";
+  static constexpr std::string_view withholds = "node.keys";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} accepts a write for key {key} that the replicas discard",
+                             "{node} acepta una escritura de la clave {key} que las réplicas descartan"};
+  static constexpr Text because{
+      "the clock of {clock} stamped it {behind} before an earlier write, and the latest timestamp wins",
+      "el reloj de {clock} la fechó {behind} antes que una escritura anterior, y gana la marca de tiempo más reciente"};
+  std::int64_t key = 0;
+  NodeId clock = kNobody;
+  Duration behind{0};
+  static void fields(Fields<WriteOutdated>& f) {
+    f("key", &WriteOutdated::key, {"the key", "la clave"});
+    f("clock", &WriteOutdated::clock, {"the node that stamped the write", "el nodo que fechó la escritura"});
+    f("behind", &WriteOutdated::behind,
+      {"its distance to the stored timestamp", "su distancia a la marca de tiempo guardada"});
   }
 };
 

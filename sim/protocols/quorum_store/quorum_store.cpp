@@ -50,6 +50,7 @@ void QuorumStore::on_message(Ctx& ctx, NodeId client, const Put& put) {
   if (!is_clients) stamped_ = std::max(stamped_ + 1, ns(ctx.wall()));
   const quorum_store::Version version = is_clients ? quorum_store::Version{ns(put.written), kNobody}
                                                    : quorum_store::Version{stamped_, ctx.self()};
+  note_if_outdated(ctx, put, version, is_clients ? client : ctx.self());
   ctx.wrote(kValue, {put.key}, put.operation.value);
   ctx.rank(put.operation, {version.time, is_clients ? put.value : std::int64_t{ctx.self().value}});
   begin(ctx, {.kind = RegisterCall::put,
@@ -58,6 +59,19 @@ void QuorumStore::on_message(Ctx& ctx, NodeId client, const Put& put) {
               .key = put.key,
               .entry = {put.value, version, put.operation},
               .needed = ctx.config().write_quorum});
+}
+
+/// A replica cannot tell a slow clock from a slow message. The coordinator can: the write that it stores
+/// began earlier and arrived earlier, so only a clock can have given it the later timestamp.
+void QuorumStore::note_if_outdated(Ctx& ctx, const Put& put, quorum_store::Version version, NodeId clock) {
+  constexpr Duration kEpisodeGap = std::chrono::minutes{1};
+  const auto held = durable.entries.find(put.key);
+  if (held == durable.entries.end() || held->second.version.time <= version.time ||
+      held->second.write.value >= put.operation.value)
+    return;
+  if (ctx.now() < std::exchange(outdated_until_, ctx.now() + kEpisodeGap)) return;
+  ctx.mark(quorum_store::WriteOutdated{put.key, clock, Duration{held->second.version.time - version.time}});
+  ctx.follow({});
 }
 
 void QuorumStore::on_message(Ctx& ctx, NodeId client, const Get& get) {

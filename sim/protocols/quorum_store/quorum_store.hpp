@@ -89,7 +89,8 @@ struct QuorumStore {
   };
   using Serves = List<quorum_store::Port, RegisterPort>;
   using Calls = List<RegisterReplies>;
-  using Marks = List<quorum_store::FallsShort, quorum_store::HandsOver, quorum_store::Forgets>;
+  using Marks = List<quorum_store::FallsShort, quorum_store::HandsOver, quorum_store::Forgets,
+                     quorum_store::WriteOutdated>;
   enum class Timer : std::uint8_t { late, leg, hand_over, speculate, sync };
   static constexpr std::string_view timer_names[] = {"late", "leg", "hand-over", "speculate", "sync"};
   enum Remembered : std::uint8_t { kValue };
@@ -195,6 +196,7 @@ struct QuorumStore {
   static void keep_newer(quorum_store::Entry& held, const quorum_store::Entry& other) {
     if (held.is_older_than(other)) held = other;
   }
+  void note_if_outdated(Ctx& ctx, const Put& put, quorum_store::Version version, NodeId clock);
   void begin(Ctx& ctx, Operation operation);
   void ask(Ctx& ctx, std::uint64_t request, const Operation& operation, const Asked& asked);
   bool ask_others(Ctx& ctx, std::uint64_t request, Operation& operation);
@@ -225,6 +227,8 @@ struct QuorumStore {
   std::uint64_t missed_ = 0;
   /// The time of its last write: its own never get an earlier one, though its clock may step.
   std::int64_t stamped_ = 0;
+  /// Until this time, a write with an outdated timestamp belongs to the last WriteOutdated.
+  LocalTime outdated_until_ = LocalTime::min();
 };
 
 }  // namespace netsplit

@@ -110,6 +110,8 @@ struct LostQuorum {
   static constexpr Text says{
       "{node} steps down with only {heard} of {voters} voters (without {silent})",
       "{node} deja de ser líder al contar solo con {heard} de {voters} votantes (sin {silent})"};
+  static constexpr Text because{"a leader needs more than half of all {voters}",
+                                "un líder necesita más de la mitad de los {voters}"};
   NodeSet silent;
   std::uint64_t heard = 0, voters = 0;
   static void fields(Fields<LostQuorum>& f) { shortage_fields(f); }
@@ -123,6 +125,7 @@ struct Unanswered {
       "node.leader, node.state, node.follows, node.committed, node.replies";
   static constexpr Text says{"{node} can count on only {heard} of {voters} voters (without {silent})",
                              "{node} solo cuenta con {heard} de {voters} votantes (sin {silent})"};
+  static constexpr Text because = LostQuorum::because;
   NodeSet silent;
   std::uint64_t heard = 0, voters = 0;
   static void fields(Fields<Unanswered>& f) { shortage_fields(f); }
@@ -193,8 +196,8 @@ struct Installed {
   static constexpr std::string_view settings = "snapshot-catchup-entries";
   static constexpr Text says{"{node} installs a snapshot up to entry {index}",
                              "{node} instala una instantánea hasta la entrada {index}"};
-  static constexpr Text because{"the leader has dropped the entries that it lacks",
-                                "el líder ya ha descartado las entradas que le faltan"};
+  static constexpr Text because{"the leader has dropped the entries that {nodes:it lacks|they lack}",
+                                "el líder ya ha descartado las entradas que {nodes:le|les} faltan"};
   Index index = 0;
   static void fields(Fields<Installed>& f) {
     f("index", &Installed::index, {"its last entry", "su última entrada"});
@@ -316,10 +319,21 @@ struct Refused {
   }
 };
 
+/// Marked once for each leader that a learner loses.
+struct LearnerWaits {
+  static constexpr std::string_view name = "learner-waits";
+  static constexpr std::string_view spanish = "aprendiz sin líder";
+  static constexpr std::string_view withholds = "node.leader";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not stand for election", "{node} no se presenta a la elección"};
+  static constexpr Text because{"a learner can neither vote nor lead",
+                                "un aprendiz no puede votar ni ser líder"};
+};
+
 template <template <class...> class Of>
 using AllMarks = Of<PreVote, Campaign, Voted, Elected, FirstCommit, Deposed, LostQuorum, Unanswered, Transfer,
                     TransferFailed, Resigned, SlowSync, Truncate, Installed, ChangeBegun, MembersChanged,
-                    LogLost, LastVoter, Refused, VoteRefused, VoteIgnored>;
+                    LogLost, LastVoter, Refused, VoteRefused, VoteIgnored, LearnerWaits>;
 using Mark = AllMarks<std::variant>;
 
 }  // namespace netsplit::raft

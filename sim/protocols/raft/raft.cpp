@@ -120,9 +120,15 @@ void Raft::wake(Ctx& ctx, Host& host) {
 }
 
 void Raft::explain_timeout(Ctx& ctx) {
-  if (known_leader_ != kNobody) return ctx.missing(known_leader_, server().heard_leader());
-  const bool has_asked = !std::holds_alternative<Follower>(server().role());
   const Configuration& members = server().log().configuration();
+  if (known_leader_ != kNobody) {
+    ctx.missing(known_leader_, server().heard_leader());
+    if (contains(members.learners, ctx.self()) &&
+        !server().log().configuration_at(server().persistent().commit).is_voter(ctx.self()))
+      ctx.mark(LearnerWaits{});
+    return;
+  }
+  const bool has_asked = !std::holds_alternative<Follower>(server().role());
   const auto has_answered = [&](NodeId voter) {
     return voter == ctx.self() || links_[voter].heard >= asked_voters_;
   };

@@ -50,8 +50,9 @@ struct ClientKeepsWaiting {
   static constexpr std::string_view settings = "patience";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} keeps waiting for {server}", "{node} sigue esperando a {server}"};
-  static constexpr Text because{"it tries another server only after its patience of {patience}",
-                                "solo prueba otro servidor tras agotar su paciencia de {patience}"};
+  static constexpr Text because{
+      "{nodes:it tries|they try} another server only after {nodes:its|their} patience of {patience}",
+      "solo {nodes:prueba|prueban} otro servidor tras agotar su paciencia de {patience}"};
   NodeId server = kNobody;
   Duration patience{};
   static void fields(Fields<ClientKeepsWaiting>& f) {

@@ -143,7 +143,8 @@ struct KeepsUpstream {
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} does not follow the new primary {primary}",
                              "{node} no sigue al nuevo primario {primary}"};
-  static constexpr Text because{"it still sees {former}", "aún ve a {former}"};
+  static constexpr Text because{"{nodes:it still sees|they still see} {former}",
+                                "aún {nodes:ve|ven} a {former}"};
   NodeId primary = kNobody;
   NodeId former = kNobody;
   static void fields(Fields<KeepsUpstream>& f) {

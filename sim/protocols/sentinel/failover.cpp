@@ -11,8 +11,12 @@ namespace {
 constexpr Duration kLongestElection = std::chrono::seconds{10}, kDesync = std::chrono::seconds{1},
                    kValidity = 5 * kPingPeriod;
 
-constexpr Text kNotElected{"it has {0} {0:vote|votes}, and needs {1}",
-                           "tiene {0} {0:voto|votos} y necesita {1}"},
+constexpr Text kNotElected{
+    "it has {0} {0:vote|votes}, and needs {1}: a majority of all {2} sentinels, even with a lower quorum",
+    "tiene {0} {0:voto|votos} y necesita {1}: la mayoría de los {2} centinelas, aunque quorum sea menor"},
+    kFewerThanQuorum{
+        "it has {0} {0:vote|votes}, and needs {1}: the quorum, which exceeds a majority of the sentinels",
+        "tiene {0} {0:voto|votos} y necesita {1}: el valor de quorum, que supera la mayoría de los centinelas"},
     kNoGoodReplica{"it reaches no replica", "no alcanza ninguna réplica"},
     kOnlyPriorityZero{"each replica that it reaches has replica-priority 0",
                       "todas las réplicas que alcanza tienen replica-priority 0"},
@@ -21,6 +25,12 @@ constexpr Text kNotElected{"it has {0} {0:vote|votes}, and needs {1}",
         "todas las réplicas candidatas perdieron el enlace con el primario más de 10 veces down-after-milliseconds antes de sospecharse de él"},
     kNotPromoted{"the chosen replica has not answered as a primary within failover-timeout",
                  "la réplica elegida no ha respondido como primario dentro de failover-timeout"};
+
+std::size_t majority_of_sentinels(const Sentinel::Ctx& ctx) { return ctx.peers<Port>().size() / 2 + 1; }
+
+std::size_t votes_needed(const Sentinel::Ctx& ctx) {
+  return std::max<std::size_t>(ctx.config().quorum, majority_of_sentinels(ctx));
+}
 
 }  // namespace
 
@@ -60,7 +70,10 @@ void Sentinel::seek_agreement(Ctx& ctx) {
 
 /// In a usual failover the voters wait too, but the winner names a new primary within seconds.
 void Sentinel::note_delayed_election(Ctx& ctx) {
-  if (failover_ || ctx.now() >= stands_from_ || ctx.now() - lacked_quorum_ <= kLongestElection ||
+  if (failover_ || ctx.now() >= stands_from_ || ctx.now() - lacked_quorum_ <= kLongestElection) return;
+  // The wait is no obstacle if the next attempt would fail too.
+  const bool would_lose_again = durable.vote.leader == ctx.self() && peers_.size() + 1 < votes_needed(ctx);
+  if (would_lose_again || best_replica(ctx) == kNobody ||
       std::exchange(marked_wait_, stands_from_) > ctx.now())
     return;
   ctx.mark(DelaysElection{std::chrono::ceil<std::chrono::seconds>(stands_from_ - ctx.now())},
@@ -114,12 +127,12 @@ void Sentinel::advance(Ctx& ctx, Failover& failover) {
         "a replica is chosen after the election, and before the promotion");
   switch (failover.phase) {
     case Failover::Phase::electing: {
-      const std::size_t votes = own_votes(ctx, failover.epoch),
-                        needed = std::max<std::size_t>(ctx.config().quorum, ctx.peers<Port>().size() / 2 + 1);
+      const std::size_t votes = own_votes(ctx, failover.epoch), needed = votes_needed(ctx);
       if (votes >= needed) failover.phase = Failover::Phase::selecting;
       if (votes >= needed || ctx.now() <= failover.deadline) return;
       if (suspects() && peers_.size() + 1 >= needed) ctx.mark(SplitVote{});
-      return give_up(ctx, say(kNotElected, votes, needed));
+      if (needed > majority_of_sentinels(ctx)) return give_up(ctx, say(kFewerThanQuorum, votes, needed));
+      return give_up(ctx, say(kNotElected, votes, needed, ctx.peers<Port>().size()));
     }
     case Failover::Phase::selecting:
       failover.chosen = best_replica(ctx);

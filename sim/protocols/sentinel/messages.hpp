@@ -158,7 +158,7 @@ struct SplitVote {
                                 "también se han presentado otros centinelas"};
 };
 
-/// Marked once for each wait that outlasts an election.
+/// Marked once for each wait that outlasts an election, unless votes or a fit replica are missing too.
 struct DelaysElection {
   static constexpr std::string_view name = "election-delayed";
   static constexpr std::string_view spanish = "aplaza la elección";
@@ -192,6 +192,23 @@ struct Tilts {
                              "{node} suspende sus decisiones durante 30 s"};
   static constexpr Text because{"{nodes:its process has|their processes have} stood still",
                                 "{nodes:su proceso ha estado detenido|sus procesos han estado detenidos}"};
+};
+
+/// Marked when the primary answers with a new run id, and was not suspected meanwhile (+reboot).
+struct RestartUnsuspected {
+  static constexpr std::string_view name = "restart-unsuspected";
+  static constexpr std::string_view spanish = "reinicio sin sospecha";
+  static constexpr std::string_view withholds = "primary, node.master";
+  static constexpr std::string_view settings = "down-after-milliseconds";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} keeps {primary} as the primary after its restart",
+                             "{node} mantiene a {primary} como primario tras su reinicio"};
+  static constexpr Text because{"it answered again within down-after-milliseconds",
+                                "volvió a responder antes de que pasara down-after-milliseconds"};
+  NodeId primary;
+  static void fields(Fields<RestartUnsuspected>& f) {
+    f("primary", &RestartUnsuspected::primary, {"the primary", "el primario"});
+  }
 };
 
 }  // namespace netsplit::sentinel

@@ -161,6 +161,7 @@ void Sentinel::on_message(Ctx& ctx, NodeId from, const admin::Report& report) {
   if (!report.is_running()) return;
   on_message(ctx, from, Hello{report.notice.primary, report.notice.epoch, report.notice.epoch});
   Server& server = servers_.at(from);
+  note_restart(ctx, from, report);
   server.unanswered.reset();
   server.heard = ctx.now();
   if (!is_info_due(ctx, from)) return;
@@ -171,6 +172,17 @@ void Sentinel::on_message(Ctx& ctx, NodeId from, const admin::Report& report) {
   if (ctx.now() < acts_from_ || from == durable.primary) return;
   if (failover_ && failover_->chosen == from && report.is_primary()) finish_failover(ctx, *failover_);
   else correct(ctx, from, server);
+}
+
+void Sentinel::note_restart(Ctx& ctx, NodeId node, const admin::Report& report) {
+  Server& server = servers_.at(node);
+  const bool has_restarted =
+      std::exchange(server.run_id, report.run_id).value_or(report.run_id) != report.run_id;
+  // In tilt mode, a sentinel suspects nobody, however long the silence was.
+  if (!has_restarted || node != durable.primary || !report.is_primary() || server.is_down || is_tilted_)
+    return;
+  ctx.mark(RestartUnsuspected{node});
+  ctx.follow({});
 }
 
 /// It first waits for a newer configuration that would explain the server's role.

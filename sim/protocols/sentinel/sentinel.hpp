@@ -44,7 +44,7 @@ struct Sentinel {
   using Serves = List<admin::Reports, Port>;
   using Calls = List<admin::Port>;
   using Marks = List<SubjectivelyDown, UpAgain, ObjectivelyDown, TriesFailover, Promotes, Switches, Converts,
-                     SplitVote, Tilts, Abstains, QuorumMissed, TiltEnds, DelaysElection>;
+                     SplitVote, Tilts, Abstains, QuorumMissed, TiltEnds, DelaysElection, RestartUnsuspected>;
   enum class Timer : std::uint8_t { tick };
   static constexpr std::string_view timer_names[] = {"tick"};
 
@@ -79,6 +79,8 @@ struct Sentinel {
     /// When `is_down` was last set.
     LocalTime suspected{};
     bool is_down = false;
+    /// The run id in its last answer.
+    std::optional<std::int64_t> run_id{};
   };
   struct Peer {
     Opinion opinion;
@@ -98,6 +100,7 @@ struct Sentinel {
   bool is_info_due(const Ctx& ctx, NodeId node) const;
   void judge(Ctx& ctx, NodeId node, Server& server);
   void correct(Ctx& ctx, NodeId node, const Server& server) const;
+  void note_restart(Ctx& ctx, NodeId node, const admin::Report& report);
   void say_hello(Ctx& ctx);
   bool suspects() const { return servers_.contains(durable.primary) && servers_.at(durable.primary).is_down; }
 

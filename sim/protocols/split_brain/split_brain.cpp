@@ -150,7 +150,7 @@ void SplitBrain::Config::fields(Fields<Config>& f) {
     {"how the surviving side is chosen", "cómo se elige el lado que sobrevive"})
       .synonyms("downing, active-strategy")
       .compared()
-      .may_become("keep-majority,keep-oldest")
+      .may_become("keep-majority")
       .reviewed();
   f("stable-after", &Config::stable_after,
     {"time without changes that is required before a decision",

@@ -170,8 +170,9 @@ struct Refute {
 struct CannotSend {
   static constexpr std::string_view name = "cannot-send";
   static constexpr std::string_view spanish = "no puede enviar";
-  static constexpr Text says{"{node} cannot send, and keeps its member list unchanged",
-                             "{node} no puede enviar, y no cambia su lista de miembros"};
+  static constexpr Text says{
+      "{node} cannot send, and {nodes:keeps its member list|keep their member lists} unchanged",
+      "{node} no puede enviar, y no {nodes:cambia su lista|cambian sus listas} de miembros"};
   static constexpr Text because{
       "all its outgoing links are cut, and a ping that cannot be sent does not count as failed",
       "todos sus enlaces de salida están cortados, y un ping que no puede salir no cuenta como fallido"};
