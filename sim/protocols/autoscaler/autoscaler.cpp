@@ -21,6 +21,9 @@ constexpr Text kFull{"its pods have {0} {0:request|requests} each on average, an
                      "sus pods tienen de media {0} {0:petición|peticiones} cada uno, y el objetivo es {1}"};
 constexpr Text kBounds{"there may be {0} to {1} pods", "puede haber entre {0} y {1} pods"};
 
+/// A shorter or briefer queue also occurs by chance in a healthy pod.
+constexpr std::uint32_t kStalledRequests = 3, kStalledReadings = 3;
+
 Target target_of(const Autoscaler::Config& config) {
   if (const auto* cpu = std::get_if<CpuMetric>(&config.metric))
     return {true, std::llround(cpu->average_utilization.value * 100)};
@@ -99,6 +102,7 @@ void Autoscaler::on_message(Ctx& ctx, NodeId from, const pods::UseIs& use) {
     pod.value = (use.used - pod.counters->used) * 1000 / (use.available - pod.counters->available);
   }
   pod.counters = use;
+  pod.stalled_readings = use.stalled >= kStalledRequests ? pod.stalled_readings + 1 : 0;
   if (pod.value) pod.was_measured = true;
 }
 
@@ -139,7 +143,23 @@ void Autoscaler::sync(Ctx& ctx) {
   const bool is_held_back = *recommended > current && next == current && !is_at_most;
   if (!std::exchange(is_held_back_, is_held_back) && is_held_back)
     ctx.mark(ScaleUpWaits{*recommended, current});
+  const bool ignores_queues = target.is_utilization && average_ < target.value && are_pods_stalled();
+  if (!std::exchange(ignores_queues_, ignores_queues) && ignores_queues) {
+    ctx.mark(CpuBelowTarget{average_, target.value});
+    ctx.follow({});
+  }
   scale(ctx, next);
+}
+
+bool Autoscaler::are_pods_stalled() const {
+  bool has_ready_pod = false;
+  for (const NodeId node : durable.placed) {
+    const auto found = pods_.find(node);
+    if (found == pods_.end() || found->second.state != State::ready || !found->second.value) continue;
+    if (found->second.stalled_readings < kStalledReadings) return false;
+    has_ready_pod = true;
+  }
+  return has_ready_pod;
 }
 
 void Autoscaler::scale(Ctx& ctx, std::uint32_t replicas) {

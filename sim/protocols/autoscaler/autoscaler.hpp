@@ -95,6 +95,25 @@ struct MetricsMissing {
   static constexpr Text because{"no ready pod reports its metric", "ningún pod listo informa de su métrica"};
 };
 
+/// Marked once, until requests stop waiting or the metric asks for more pods.
+struct CpuBelowTarget {
+  static constexpr std::string_view name = "cpu-below-target";
+  static constexpr std::string_view spanish = "CPU bajo el objetivo";
+  static constexpr std::string_view withholds = "node.replicas, node.ready, node.ready-replicas, node.scales";
+  static constexpr std::string_view settings = "metric";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} adds no pod, although requests queue in all pods",
+                             "{node} no añade pods, aunque todos tienen peticiones en cola"};
+  static constexpr Text because{
+      "the metric is processor use, which is {used}% with a target of {target}%; waiting uses no processor",
+      "la métrica es el uso de procesador, que es del {used} % con un objetivo del {target} %; esperar no gasta procesador"};
+  std::int64_t used = 0, target = 0;
+  static void fields(Fields<CpuBelowTarget>& f) {
+    f("used", &CpuBelowTarget::used, {"average utilization, in percent", "uso medio, en porcentaje"});
+    f("target", &CpuBelowTarget::target, {"target utilization, in percent", "uso objetivo, en porcentaje"});
+  }
+};
+
 /// The default is that of an autoscaler without `metrics`.
 struct CpuMetric {
   static constexpr std::string_view name = "cpu";
@@ -160,7 +179,7 @@ struct Autoscaler {
   using Serves = List<pods::Watch, pods::Metrics>;
   using Calls = List<pods::Port>;
   using MayUse = List<k8s::Scalable>;
-  using Marks = List<Scales, FailedScheduling, AtMaxReplicas, ScaleUpWaits, MetricsMissing>;
+  using Marks = List<Scales, FailedScheduling, AtMaxReplicas, ScaleUpWaits, MetricsMissing, CpuBelowTarget>;
   enum class Timer : std::uint8_t { sync, scrape };
   static constexpr std::string_view timer_names[] = {"sync", "scrape"};
 
@@ -191,12 +210,16 @@ struct Autoscaler {
     std::optional<std::int64_t> value;
     /// It has had a value since it started.
     bool was_measured = false;
+    /// Readings in a row with a queue behind workers that are off the processor.
+    std::uint32_t stalled_readings = 0;
   };
 
   void arm_rhythms(Ctx& ctx);
   void scrape(Ctx& ctx);
   void sync(Ctx& ctx);
   PodMetrics metrics(Ctx& ctx) const;
+  /// Whether requests have queued in each ready pod for several readings. False without such pods.
+  bool are_pods_stalled() const;
   /// Sets the number of pods, and says why.
   void scale(Ctx& ctx, std::uint32_t replicas);
   /// Orders pods to start or to end until there are as many as there should be.
@@ -209,7 +232,7 @@ struct Autoscaler {
   /// The average at the last sync, in the unit of the target.
   std::int64_t average_ = 0;
   /// The outcome of the last sync, for the marks.
-  bool is_at_most_ = false, is_held_back_ = false, had_metrics_ = false;
+  bool is_at_most_ = false, is_held_back_ = false, had_metrics_ = false, ignores_queues_ = false;
   /// Pods without a node that were told of.
   std::uint32_t unscheduled_ = 0;
 };

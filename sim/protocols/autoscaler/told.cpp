@@ -61,7 +61,8 @@ void Autoscaler::Config::fields(Fields<Config>& f) {
       .may_raise();
   f("metric", &Config::metric,
     {"the metric to keep near its target, averaged over the pods",
-     "la métrica que debe mantenerse cerca de su objetivo, promediada entre los pods"});
+     "la métrica que debe mantenerse cerca de su objetivo, promediada entre los pods"})
+      .may_become("requests");
   f("tolerance", &Config::tolerance,
     {"no scaling while the metric is within this margin of its target",
      "no se escala mientras la métrica no se aleje de su objetivo más que este margen"});

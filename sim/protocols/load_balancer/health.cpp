@@ -16,6 +16,9 @@ constexpr Text kSlowChecks{
     "aunque el servidor sigue enviando respuestas"};
 constexpr Text kBadChecks{"{checks} health checks in a row failed or timed out",
                           "{checks} comprobaciones seguidas fallaron o no tuvieron respuesta a tiempo"};
+constexpr Text kDeepCheckFails{
+    "{0} {0:health check|health checks in a row} failed: a deep check also needs the server's dependency, which fails",
+    "{0} {0:comprobación salió|comprobaciones seguidas salieron} mal: una comprobación profunda también necesita la dependencia del servidor, que falla"};
 constexpr Text kExtraLoad{"it also gets the requests of the targets that are out",
                           "además recibe las peticiones de los destinos retirados"};
 constexpr Text kOperationIsLate{
@@ -90,16 +93,20 @@ void LoadBalancer::check_all(Ctx& ctx) {
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Checked& checked) {
   hear(ctx, from);
-  end_check(ctx, from, connections_.answered(checked.number, ctx.now()), checked.well);
+  end_check(ctx, from,
+            {connections_.answered(checked.number, ctx.now()), checked.well, checked.lacks_dependency});
 }
 
-bool LoadBalancer::end_check(Ctx& ctx, NodeId from, std::uint64_t number, bool is_well) {
+bool LoadBalancer::end_check(Ctx& ctx, NodeId from, const serving::Checked& checked) {
+  const bool is_well = checked.well;
   const std::size_t place = place_of(from);
-  if (place == targets_.size() || health_[place].asked != number) return false;
+  if (place == targets_.size() || health_[place].asked != checked.number) return false;
   ctx.disarm(Timer::check_timeout, from);
   health_[place].has_denied = !is_well;
   const auto* checks = std::get_if<Checks>(&ctx.config().health);
-  if (is_well || checks == nullptr || checks->operation.empty()) judge(ctx, place, is_well);
+  if (checks != nullptr && checked.lacks_dependency)
+    judge(ctx, place, false, {.says = say(kDeepCheckFails, checks->fall)});
+  else if (is_well || checks == nullptr || checks->operation.empty()) judge(ctx, place, is_well);
   else judge(ctx, place, false, {.says = say(kOperationFails, checks->fall, checks->operation.text())});
   return true;
 }

@@ -175,7 +175,7 @@ void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Reply& reply
   hear(ctx, from);
   const std::uint64_t number = connections_.answered(reply.number, ctx.now());
   // Checks and requests share one series of numbers, in which 0 means no check.
-  if (number == 0 || !end_check(ctx, from, number, reply.result == serving::Result::ok))
+  if (number == 0 || !end_check(ctx, from, {number, reply.result == serving::Result::ok}))
     end(ctx, number, reply.result);
 }
 

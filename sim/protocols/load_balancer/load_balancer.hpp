@@ -210,8 +210,8 @@ struct LoadBalancer {
   void ask_loads(Ctx& ctx);
   void check_all(Ctx& ctx);
   void judge(Ctx& ctx, std::size_t place, bool well, const Because& because = {});
-  /// Judges the answer to a check. Returns false if `number` belongs to no check that is open.
-  bool end_check(Ctx& ctx, NodeId from, std::uint64_t number, bool is_well);
+  /// Judges the answer to a check. Returns false if its number belongs to no check that is open.
+  bool end_check(Ctx& ctx, NodeId from, const serving::Checked& checked);
   Because why_slow(std::size_t place) const;
   void set_ready(Ctx& ctx, NodeId pod, bool is_ready);
   /// Marks the rule that keeps the target of a failed request in rotation.

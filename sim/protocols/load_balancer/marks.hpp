@@ -75,7 +75,7 @@ struct Panics {
   static constexpr std::string_view name = "panics";
   static constexpr std::string_view spanish = "modo de pánico";
   static constexpr std::string_view settings = "healthy-panic-threshold";
-  static constexpr Text says{"{node} ignores the health of its targets",
+  static constexpr Text says{"{node} ignores the health of {nodes:its|their} targets",
                              "{node} deja de tener en cuenta la salud de sus destinos"};
   static constexpr Text because{
       "only {healthy} of {targets} are healthy, fewer than healthy-panic-threshold asks for",
@@ -115,7 +115,7 @@ struct StaleEndpoint {
   static constexpr std::string_view name = "stale-endpoint";
   static constexpr std::string_view spanish = "destino obsoleto";
   static constexpr std::string_view withholds = "not node.healthy";
-  static constexpr std::string_view settings = "retries";
+  static constexpr std::string_view settings = "pod.pre-stop";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} still sends requests to {target}, whose pod is shutting down",
                              "{node} sigue enviando peticiones a {target}, cuyo pod se está apagando"};

@@ -110,7 +110,8 @@ void Pod::on_leave(Ctx& ctx) {
 void Pod::on_message(Ctx& ctx, NodeId from, const pods::AskUse&) {
   if (!is_measured_) return;
   count_work(ctx.now());
-  ctx.send(from, pods::UseIs{used_, available_, work_.requests});
+  ctx.send(from,
+           pods::UseIs{used_, available_, work_.requests, work_.working < work_.workers ? work_.waiting : 0});
 }
 
 void Pod::on_timer(Ctx& ctx, Timer timer, About subject) {

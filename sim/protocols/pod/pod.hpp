@@ -20,7 +20,8 @@ struct PodReady {
   static constexpr std::string_view spanish = "pod listo";
   static constexpr std::string_view ends = "pod-unready";
   static constexpr Text says{"{node} has a ready pod", "{node} tiene el pod listo"};
-  static constexpr Text because{"its start-up of {took} is over", "terminó su arranque, de {took}"};
+  static constexpr Text because{"{nodes:its|their} start-up of {took} is over",
+                                "terminó su arranque, de {took}"};
   Duration took{0};
   static void fields(Fields<PodReady>& f) {
     f("took", &PodReady::took,
@@ -47,8 +48,9 @@ struct PodUnready {
   static constexpr std::string_view spanish = "pod no listo";
   static constexpr std::string_view settings = "readiness-probe.failure-threshold, readiness-probe.timeout";
   static constexpr Text says{"{node} no longer has a ready pod", "{node} ya no tiene el pod listo"};
-  static constexpr Text because{"its readiness probe has failed {probes} {probes:time|times in a row}",
-                                "su readiness-probe ha fallado {probes} {probes:vez|veces seguidas}"};
+  static constexpr Text because{
+      "{nodes:its|their} readiness probe has failed {probes} {probes:time|times in a row}",
+      "su readiness-probe ha fallado {probes} {probes:vez|veces seguidas}"};
   std::uint32_t probes = 0;
   static void fields(Fields<PodUnready>& f) {
     f("probes", &PodUnready::probes, {"probes that failed", "comprobaciones fallidas"});
@@ -62,8 +64,9 @@ struct PodRestarts {
   static constexpr std::string_view settings =
       "liveness-probe.failure-threshold, liveness-probe.timeout, startup-probe.failure-threshold";
   static constexpr Text says{"{node} restarts the pod", "{node} reinicia el pod"};
-  static constexpr Text because{"its liveness probe has failed {probes} {probes:time|times in a row}",
-                                "su liveness-probe ha fallado {probes} {probes:vez|veces seguidas}"};
+  static constexpr Text because{
+      "{nodes:its|their} liveness probe has failed {probes} {probes:time|times in a row}",
+      "su liveness-probe ha fallado {probes} {probes:vez|veces seguidas}"};
   std::uint32_t probes = 0;
   static void fields(Fields<PodRestarts>& f) {
     f("probes", &PodRestarts::probes, {"probes that failed", "comprobaciones fallidas"});
@@ -76,7 +79,8 @@ struct ContainerEnded {
   static constexpr std::string_view spanish = "nuevo contenedor";
   static constexpr Text says{"{node} restarts the container with a back-off of {back-off}",
                              "{node} reinicia el contenedor con una espera de {back-off}"};
-  static constexpr Text because{"its process has ended", "su proceso ha terminado"};
+  static constexpr Text because{"{nodes:its process has|their processes have} ended",
+                                "{nodes:su proceso ha|sus procesos han} terminado"};
   Duration back_off{0};
   static void fields(Fields<ContainerEnded>& f) {
     f("back-off", &ContainerEnded::back_off,

@@ -87,7 +87,8 @@ struct Metastable {
   static constexpr std::string_view name = "metastable";
   static constexpr std::string_view spanish = "metaestable";
   static constexpr std::string_view comes_of = "retry-storm";
-  static constexpr std::string_view settings = "queue, queue.places";
+  static constexpr std::string_view withholds = "not node.queue";
+  static constexpr std::string_view settings = "queue, queue.places, load.retry-budget";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} stays overloaded because of retries",
                              "{node} sigue con sobrecarga por los reintentos"};
@@ -108,7 +109,8 @@ struct Failing {
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} has answered many requests with errors",
                              "{node} ha respondido con errores a muchas peticiones"};
-  static constexpr Text because{"its dependency does not answer", "el servicio del que depende no responde"};
+  static constexpr Text because{"{nodes:its|their} dependency does not answer",
+                                "el servicio del que {nodes:depende|dependen} no responde"};
 };
 
 /// Mark: hardly any of its answers is an error any more.
@@ -133,11 +135,12 @@ struct DependencySkipped {
   static constexpr std::string_view withholds = "node.served";
   static constexpr std::string_view settings = "breaker.max-failures, breaker.reset-timeout";
   static constexpr bool in_fingerprint = false;
-  static constexpr Text says{"{node} stops calling its dependency, and answers with errors",
-                             "{node} deja de llamar al servicio del que depende y responde con errores"};
+  static constexpr Text says{
+      "{node} stops calling {nodes:its dependency, and answers|their dependency, and answer} with errors",
+      "{node} deja de llamar al servicio del que {nodes:depende y responde|dependen y responden} con errores"};
   static constexpr Text because{
-      "its circuit breaker opens after {failures} failed {failures:call|calls in a row}",
-      "su circuit breaker se abre tras {failures} {failures:llamada fallida|llamadas fallidas seguidas}"};
+      "{nodes:its circuit breaker opens|their circuit breakers open} after {failures} failed {failures:call|calls in a row}",
+      "{nodes:su circuit breaker se abre|sus circuit breakers se abren} tras {failures} {failures:llamada fallida|llamadas fallidas seguidas}"};
   std::uint32_t failures = 0;
   static void fields(Fields<DependencySkipped>& f) {
     f("failures", &DependencySkipped::failures, {"calls that failed in a row", "llamadas fallidas seguidas"});
@@ -149,9 +152,31 @@ struct DependencyCalled {
   static constexpr std::string_view spanish = "usa la dependencia";
   static constexpr std::string_view ends = "dependency-skipped";
   static constexpr bool in_fingerprint = false;
-  static constexpr Text says{"{node} calls its dependency again",
-                             "{node} vuelve a llamar al servicio del que depende"};
+  static constexpr Text says{"{node} calls {nodes:its|their} dependency again",
+                             "{node} vuelve a llamar al servicio del que {nodes:depende|dependen}"};
   static constexpr Text because{"a trial call has succeeded", "una llamada de prueba ha salido bien"};
+};
+
+/// Mark: the 1st, 2nd, 4th, 8th… trial call since the breaker opened has failed. The reason says how.
+struct DependencyStillSkipped {
+  static constexpr std::string_view name = "dependency-still-skipped";
+  static constexpr std::string_view spanish = "sigue sin la dependencia";
+  static constexpr std::string_view withholds = "node.served, node.dependency-called";
+  static constexpr std::string_view settings = "dependency-timeout, breaker.reset-timeout";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{
+      "{node} keeps {nodes:its circuit breaker|their circuit breakers} open",
+      "{node} mantiene {nodes:abierto su circuit breaker|abiertos sus circuit breakers}"};
+  static constexpr Text because{
+      "trial call {trial} got no answer within the dependency-timeout of {timeout}",
+      "la llamada de prueba {trial} no tuvo respuesta en el dependency-timeout de {timeout}"};
+  std::uint32_t trial = 0;
+  Duration timeout{0};
+  static void fields(Fields<DependencyStillSkipped>& f) {
+    f("trial", &DependencyStillSkipped::trial,
+      {"failed trial calls so far", "llamadas de prueba fallidas hasta ahora"});
+    f("timeout", &DependencyStillSkipped::timeout, {"the timeout of a call", "el plazo de una llamada"});
+  }
 };
 
 }  // namespace netsplit

@@ -218,7 +218,12 @@ void Server::hear_dependency(Ctx& ctx, std::uint32_t worker, bool went_well, boo
     if (went_well) {
       if (breaker_.succeed(asking.leave)) ctx.mark(DependencyCalled{});
     } else if (const auto wait = breaker_.fail(asking.leave, *settings, ctx.random())) {
-      if (asking.leave == Leave::given) ctx.mark(DependencySkipped{settings->max_failures});
+      if (asking.leave == Leave::given) {
+        failed_trials_ = 0;
+        ctx.mark(DependencySkipped{settings->max_failures});
+      } else {
+        note_failed_trial(ctx, asking, answered);
+      }
       ctx.wrote(kBreaker);
       ctx.arm(Timer::breaker, *wait);
     }
@@ -281,14 +286,18 @@ void Server::refuse_ends(Ctx& ctx) {
 
 void Server::answer(Ctx& ctx, const Job& job, serving::Result result) const {
   const bool is_well = result == serving::Result::ok;
+  // Without configured errors, only the dependency or its breaker makes a job fail.
+  const bool lacks_dependency = result == serving::Result::failed && !set_to_err_;
   if (job.is_check && job.from == kNobody) ctx.request(ProbeAnswer{job.number, is_well});
-  else if (job.is_check) serving::reply(ctx, job.from, serving::Checked{job.number, is_well});
+  else if (job.is_check)
+    serving::reply(ctx, job.from, serving::Checked{job.number, is_well, lacks_dependency});
   else serving::reply(ctx, job.from, serving::Reply{job.number, result});
 }
 
 void Server::meter(Ctx& ctx) const {
   if (const auto pod = ctx.use<Container>())
-    pod->work_is(ctx.now(), {busy_ - asking_, std::max(ctx.config().workers, busy_), requests()});
+    pod->work_is(ctx.now(), {busy_ - asking_, std::max(ctx.config().workers, busy_), requests(),
+                             static_cast<std::uint32_t>(waiting_.size())});
 }
 
 void Server::count_line(LocalTime now) {

@@ -71,7 +71,7 @@ struct Server {
   using Serves = List<serving::Port, serving::Replies>;
   using MayUse = List<Container>;
   using Marks = List<Overload, Relief, TooLate, InTime, Metastable, Failing, Mended, DependencySkipped,
-                     DependencyCalled>;
+                     DependencyCalled, DependencyStillSkipped>;
   enum class Timer : std::uint8_t { done, dependency, breaker };
   static constexpr std::string_view timer_names[] = {"service-done", "dependency", "breaker"};
   enum Awaited : std::uint8_t { kWorker };
@@ -182,6 +182,7 @@ struct Server {
   void tell_of_dependency(Ctx& ctx, bool failed);
   /// A worker begins with this request; `slowed`: that takes longer than usual.
   void tell_of_wait(Ctx& ctx, const Job& job, bool slowed);
+  void note_failed_trial(Ctx& ctx, const Worker& worker, bool was_answered);
   void tell_of_retries(Ctx& ctx);
 
   std::uint32_t requests() const { return static_cast<std::uint32_t>(waiting_.size()) + busy_; }
@@ -209,6 +210,8 @@ struct Server {
   LocalTime line_changed_{};
 
   resilience::CircuitBreaker breaker_;
+  /// Failed trial calls since the breaker opened.
+  std::uint32_t failed_trials_ = 0;
   bool set_to_err_ = false;
   /// Requests that failed for want of a dependency.
   resilience::Lately failing_{16, 2};

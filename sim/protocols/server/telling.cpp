@@ -1,6 +1,7 @@
 // What a server tells of itself, at the edges: when it begins to fail or to serve in vain, and when that
 // ends.
 
+#include <bit>
 #include <utility>
 
 #include "sim/base/display.hpp"
@@ -13,10 +14,12 @@ namespace {
 using LatelyTurn = resilience::Lately::Turn;
 
 constexpr Text kSetToErr{"it is configured to fail", "está configurado para fallar"};
-constexpr Text kDependencyFails{"its dependency fails or answers too late",
-                                "el servicio del que depende falla o responde tarde"};
-constexpr Text kSlowed{"its work takes longer than usual, and clients wait only {0}",
-                       "su trabajo tarda más de lo normal, y los clientes solo esperan {0}"};
+constexpr Text kDependencyFails{"the dependency fails or answers too late",
+                                "la dependencia falla o responde tarde"};
+constexpr Text kSlowed{"the work takes longer than usual, and clients wait only {0}",
+                       "el trabajo tarda más de lo normal, y los clientes solo esperan {0}"};
+constexpr Text kTrialRejected{"trial call {0} was refused or got an error",
+                              "la llamada de prueba {0} fue rechazada o recibió un error"};
 constexpr Text kUpkeep{
     "{1} requests arrived while it served {0} at its normal speed; {2} of them were retries",
     "llegaron {1} peticiones mientras atendía {0} a su ritmo normal; {2} de ellas eran reintentos"};
@@ -42,6 +45,15 @@ void Server::tell_of_dependency(Ctx& ctx, bool failed) {
     ctx.mark(Failing{});
   }
   if (!failing_.holds() && !failed) failed_before_ = failed_;
+}
+
+void Server::note_failed_trial(Ctx& ctx, const Worker& worker, bool was_answered) {
+  if (!std::has_single_bit(++failed_trials_)) return;
+  const DependencyStillSkipped mark{failed_trials_, ctx.config().dependency_timeout};
+  if (was_answered)
+    return ctx.mark(mark, {.says = say(kTrialRejected, failed_trials_), .causes = {ctx.cause()}});
+  ctx.missing(worker.dependency, worker.asked_at);
+  ctx.mark(mark);
 }
 
 void Server::tell_of_wait(Ctx& ctx, const Job& job, bool slowed) {

@@ -1,9 +1,12 @@
 // A service's calls of other services: the choice of a target, timeouts, retries, breakers and bulkheads.
 
 #include <algorithm>
+#include <bit>
 #include <string>
 #include <utility>
 
+#include "sim/base/display.hpp"
+#include "sim/base/say.hpp"
 #include "sim/protocols/service/service.hpp"
 
 namespace netsplit::microservice {
@@ -14,6 +17,10 @@ using Passage = resilience::CircuitBreaker::Leave;
 constexpr Text kAnswersWithError{"{target} answers with an error", "{target} responde con un error"};
 constexpr Text kConnectionFails{"the connection to {target} is refused or breaks",
                                 "la conexión con {target} se rechaza o se corta"};
+constexpr Text kTrialFailed{"trial call {0} {1}; the next one must wait {2}",
+                            "la llamada de prueba {0} {1}; la siguiente debe esperar {2}"},
+    kTrialRefused{"was refused", "fue rechazada"}, kTrialErred{"got an error", "recibió un error"},
+    kTrialBroken{"lost its connection", "perdió su conexión"};
 
 }  // namespace
 
@@ -129,6 +136,24 @@ void Service::end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result
   ctx.arm(Timer::retry, *wait, About{number});
 }
 
+void Service::note_failed_trial(Ctx& ctx, const OpenCall& call, serving::Result result, Duration wait) {
+  const std::uint32_t trial = ++failed_trials_[call.target];
+  if (!std::has_single_bit(trial)) return;
+  const BreakerStaysOpen mark{.target = call.target,
+                              .wait = wait,
+                              .timeout = ctx.config().timeout,
+                              .trial = trial,
+                              .opened = requests_.has_new_connection(call.ticket) ? 1U : 0U};
+  const auto mark_with = [&](const Text& how) {
+    ctx.mark(mark, {.says = say(kTrialFailed, trial, how, duration_text(wait))});
+  };
+  if (result == serving::Result::refused) return mark_with(kTrialRefused);
+  if (call.has_reply) return mark_with(kTrialErred);
+  if (call.has_lost_connection) return mark_with(kTrialBroken);
+  // Only a declared reason gets the remark on why the target was silent.
+  ctx.mark(mark);
+}
+
 /// The breaker counts every error, as Resilience4j does. A target that answers with a refusal marks that
 /// itself.
 void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result result) {
@@ -159,8 +184,8 @@ void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result resul
     if (call.leave == Passage::given) {
       failed_trials_.erase(call.target);
       ctx.mark(BreakerOpens{call.target});
-    } else if (failed_trials_.insert(call.target).second) {
-      ctx.mark(BreakerStaysOpen{call.target, *wait});
+    } else {
+      note_failed_trial(ctx, call, result, *wait);
     }
     ctx.wrote(kBreaker, {.peer = call.target});
     ctx.arm(Timer::breaker, *wait, call.target);

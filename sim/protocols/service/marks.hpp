@@ -197,13 +197,13 @@ struct RetryOverload {
   static constexpr std::string_view name = "retry-overload";
   static constexpr std::string_view spanish = "sobrecarga por reintentos";
   static constexpr std::string_view withholds = "not node.queue, not node.requests";
-  static constexpr std::string_view settings = "retry, queue";
+  static constexpr std::string_view settings = "retry, queue, load.retry-budget";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"retries keep {node} overloaded",
                              "los reintentos mantienen la sobrecarga de {node}"};
   static constexpr Text because{
-      "they are {percent} % of its requests: {came} arrived while it served {served}",
-      "son el {percent} % de sus peticiones: llegaron {came} mientras atendía {served}"};
+      "they are {percent} % of {nodes:its|their} requests: {came} arrived while {nodes:it|each} served {served}",
+      "son el {percent} % de sus peticiones: llegaron {came} mientras {nodes:atendía|cada uno atendía} {served}"};
   std::uint32_t served = 0;
   std::uint32_t came = 0;
   std::uint32_t percent = 0;
@@ -222,7 +222,7 @@ struct RetryOverloadEnds {
   static constexpr std::string_view ends = "retry-overload";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} recovers from the retries", "{node} se recupera de los reintentos"};
-  static constexpr Text because{"none of its last 64 answers was late because of a queue",
+  static constexpr Text because{"none of {nodes:its|their} last 64 answers was late because of a queue",
                                 "ninguna de sus últimas 64 respuestas llegó tarde por esperar en una cola"};
 };
 
@@ -230,6 +230,7 @@ struct RetryOverloadEnds {
 struct CallStorm {
   static constexpr std::string_view name = "call-retry-storm";
   static constexpr std::string_view spanish = "llamadas repetidas";
+  static constexpr std::string_view withholds = "not target.queue";
   static constexpr std::string_view settings = "retry, retry.attempts, breaker";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} sends more retries than first calls",
@@ -246,7 +247,7 @@ struct CallStormFades {
   static constexpr std::string_view ends = "call-retry-storm";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} retries few calls again", "{node} vuelve a reintentar pocas llamadas"};
-  static constexpr Text because{"at most 8 of its last 64 attempts were retries",
+  static constexpr Text because{"at most 8 of {nodes:its|their} last 64 attempts were retries",
                                 "como mucho 8 de sus últimos 64 intentos fueron reintentos"};
   std::uint64_t retries = 0;
   static void fields(Fields<CallStormFades>& f) {
@@ -255,23 +256,31 @@ struct CallStormFades {
   }
 };
 
-/// Mark: the first trial call since a breaker opened has failed.
+/// Mark: the 1st, 2nd, 4th, 8th… trial call since a breaker opened has failed. The reason says how.
 struct BreakerStaysOpen {
   static constexpr std::string_view name = "breaker-stays-open";
   static constexpr std::string_view spanish = "circuito aún abierto";
   static constexpr std::string_view withholds = "node.breaker-closes";
-  static constexpr std::string_view settings = "breaker.reset-timeout";
+  static constexpr std::string_view settings = "timeout, breaker.reset-timeout";
   static constexpr bool in_fingerprint = false;
-  static constexpr Text says{"{node} keeps its circuit breaker for {target} open",
-                             "{node} mantiene abierto su circuit breaker para {target}"};
-  static constexpr Text because{"the trial call failed, and the next one must wait {wait}",
-                                "la llamada de prueba falló, y la siguiente debe esperar {wait}"};
+  static constexpr Text says{
+      "{node} keeps {nodes:its circuit breaker|their circuit breakers} for {target} open",
+      "{node} mantiene {nodes:abierto su circuit breaker|abiertos sus circuit breakers} para {target}"};
+  static constexpr Text because{
+      "trial call {trial} {opened:had to open a new connection, and |}got no answer within the timeout of {timeout}; the next one must wait {wait}",
+      "la llamada de prueba {trial} {opened:tuvo que abrir una conexión nueva y |}no tuvo respuesta en el plazo de {timeout}; la siguiente debe esperar {wait}"};
   NodeId target;
-  Duration wait{0};
+  Duration wait{0}, timeout{0};
+  std::uint32_t trial = 0, opened = 0;
   static void fields(Fields<BreakerStaysOpen>& f) {
     f("target", &BreakerStaysOpen::target, kTargetHelp);
     f("wait", &BreakerStaysOpen::wait,
       {"time until the next trial call", "tiempo hasta la siguiente llamada de prueba"});
+    f("timeout", &BreakerStaysOpen::timeout, {"the timeout of a call", "el plazo de una llamada"});
+    f("trial", &BreakerStaysOpen::trial,
+      {"failed trial calls so far", "llamadas de prueba fallidas hasta ahora"});
+    f("opened", &BreakerStaysOpen::opened,
+      {"1 if the call had to open a connection", "1 si la llamada tuvo que abrir una conexión"});
   }
 };
 
@@ -284,8 +293,9 @@ struct BulkheadFull {
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} begins to drop calls to {target}",
                              "{node} empieza a descartar llamadas a {target}"};
-  static constexpr Text because{"its bulkhead is full, with {calls} {calls:call|calls} in progress",
-                                "su bulkhead está lleno, con {calls} {calls:llamada|llamadas} en curso"};
+  static constexpr Text because{
+      "{nodes:its bulkhead is|their bulkheads are} full, with {calls} {calls:call|calls} in progress",
+      "{nodes:su bulkhead está lleno|sus bulkheads están llenos}, con {calls} {calls:llamada|llamadas} en curso"};
   NodeId target;
   std::uint32_t calls = 0;
   static void fields(Fields<BulkheadFull>& f) {

@@ -7,7 +7,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string_view>
 #include <vector>
 
@@ -263,6 +262,7 @@ struct Service {
   /// Chooses a target whose breaker lets the call through. False if there is none.
   bool choose_target(Ctx& ctx, OpenCall& call);
   void end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result);
+  void note_failed_trial(Ctx& ctx, const OpenCall& call, serving::Result result, Duration wait);
   void note_attempt(Ctx& ctx, const OpenCall& call, serving::Result result);
   void end_call(Ctx& ctx, std::uint64_t number, serving::Result result);
   const Call& step_of(const OpenCall& call) const;
@@ -312,8 +312,8 @@ struct Service {
   std::map<NodeId, resilience::CircuitBreaker> breakers_;
   /// By target, for the marks.
   std::map<NodeId, resilience::Lately> calls_fail_;
-  /// The targets whose open breaker has seen a trial call fail.
-  std::set<NodeId> failed_trials_;
+  /// The failed trial calls since the breaker of each target opened.
+  std::map<NodeId, std::uint32_t> failed_trials_;
   serving::Failure last_failure_;
   serving::BasicRetryWatch<CallStorm, CallStormFades> call_retries_;
   serving::RequestConnections requests_;

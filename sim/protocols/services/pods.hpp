@@ -79,6 +79,8 @@ struct UseIs {
   Duration used{0}, available{0};
   /// Requests that it has now.
   std::uint32_t requests = 0;
+  /// Requests in its queue while a worker is off the processor. Only a mark reads it.
+  std::uint32_t stalled = 0;
   static void fields(Fields<UseIs>& f) {
     f("used", &UseIs::used, {"processor time used", "tiempo de procesador usado"});
     f("available", &UseIs::available, {"processor time available", "tiempo de procesador disponible"});
@@ -101,6 +103,8 @@ struct ContainerWork {
   std::uint32_t working = 0, workers = 1;
   /// Requests that it has, waiting or in service.
   std::uint32_t requests = 0;
+  /// Requests that wait for a worker.
+  std::uint32_t waiting = 0;
 };
 
 /// Indication: are you well?

@@ -35,8 +35,8 @@ const RequestConnections::Slot& RequestConnections::occupy(Ends ends, std::vecto
   Slot& slot = slots_[source.back()];
   const std::uint32_t lane = 2 * source.back() + (ends.client < ends.target ? 0 : 1);
   source.pop_back();
-  if (std::exchange(slot.state, Slot::State::busy) == Slot::State::unused)
-    slot.lane = numbered_lane(kHttpPrefix, lane);
+  slot.is_new = std::exchange(slot.state, Slot::State::busy) == Slot::State::unused;
+  if (slot.is_new) slot.lane = numbered_lane(kHttpPrefix, lane);
   slot.target = ends.target;
   slot.number = number;
   slot.ticket = kTicketTag << kTagShift | (number & kSerialMask) << kLaneBits | lane;

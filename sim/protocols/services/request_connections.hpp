@@ -54,6 +54,12 @@ class RequestConnections {
   /// that no request has if the client has given up.
   std::uint64_t answered(Ticket ticket, LocalTime now);
 
+  /// Whether the unanswered request had to open its connection first.
+  bool has_new_connection(Ticket ticket) {
+    const Slot* const slot = busy_slot(ticket);
+    return slot != nullptr && slot->is_new;
+  }
+
   /// Closes the connection of an unanswered request.
   template <class Ctx>
   void give_up(Ctx& ctx, Ticket ticket) {
@@ -84,6 +90,8 @@ class RequestConnections {
     std::uint64_t number = 0;
     Ticket ticket = 0;
     LocalTime idle_since{};
+    /// Its last request has opened it.
+    bool is_new = false;
   };
   struct Ends {
     NodeId client, target;

@@ -18,6 +18,7 @@ struct RetryStorm {
   static constexpr std::string_view name = "retry-storm";
   static constexpr std::string_view spanish = "reintentos";
   static constexpr std::string_view comes_of = "too-late";
+  static constexpr std::string_view withholds = "not target.queue";
   static constexpr std::string_view settings = "retry-budget";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} sends more retries than first requests",
@@ -71,7 +72,8 @@ struct BudgetSpent {
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} does not retry a failed request",
                              "{node} no reintenta una petición fallida"};
-  static constexpr Text because{"its retry budget is used up", "ha agotado su presupuesto de reintentos"};
+  static constexpr Text because{"{nodes:its retry budget is|their retry budgets are} used up",
+                                "{nodes:ha|han} agotado su presupuesto de reintentos"};
 };
 
 /// Why a request did not go well, as far as who sent it knows.

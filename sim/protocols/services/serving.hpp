@@ -92,6 +92,8 @@ struct Checked {
   static constexpr std::string_view answers = "check";
   std::uint64_t number = 0;
   bool well = false;
+  /// A deep check has failed only because of a dependency. Only a mark's reason reads it.
+  bool lacks_dependency = false;
   static void fields(Fields<Checked>& f) {
     f("well", &Checked::well, {"able to serve requests", "en condiciones de atender"});
   }
