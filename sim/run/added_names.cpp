@@ -61,7 +61,7 @@ constexpr std::string_view kMarksAfterStorms =
     "dependency-called, dependency-skipped, ejection-denied, election-delayed, entities-not-restarted, "
     "eviction-waits, evictions-stop, keeps-upstream, keeps-waiting, metrics-missing, no-demotion, "
     "order-repeated, retry-budget-spent, retry-overload, retry-overload-ends, rollout-waits, "
-    "scale-up-waits, sighting-ignored, stale-endpoint, stays-removed, unchecked-target, vote-ignored, "
+    "scale-up-waits, sighting-ignored, stale-endpoint, unchecked-target, vote-ignored, "
     "yields-to-failsafe, "
     "cpu-below-target, dependency-still-skipped, learner-waits, restart-unsuspected, write-outdated";
 

@@ -98,7 +98,7 @@ struct MetricsMissing {
 /// Marked once, until requests stop waiting or the metric asks for more pods.
 struct CpuBelowTarget {
   static constexpr std::string_view name = "cpu-below-target";
-  static constexpr std::string_view spanish = "CPU bajo el objetivo";
+  static constexpr std::string_view spanish = "CPU baja";
   static constexpr std::string_view withholds = "node.replicas, node.ready, node.ready-replicas, node.scales";
   static constexpr std::string_view settings = "metric";
   static constexpr bool in_fingerprint = false;

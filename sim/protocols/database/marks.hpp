@@ -84,7 +84,7 @@ struct Recovered {
 /// Mark: the database refuses a connection, for the first time since it last accepted one.
 struct ConnectionsFull {
   static constexpr std::string_view name = "connections-full";
-  static constexpr std::string_view spanish = "conexiones agotadas";
+  static constexpr std::string_view spanish = "sin conexiones";
   static constexpr std::string_view withholds = "node.connections";
   static constexpr std::string_view settings = "max-connections";
   static constexpr bool in_fingerprint = false;

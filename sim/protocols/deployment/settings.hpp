@@ -150,7 +150,7 @@ struct EvictionWaits {
 /// Mark: so many hosts are lost that none is tainted.
 struct EvictionsStop {
   static constexpr std::string_view name = "evictions-stop";
-  static constexpr std::string_view spanish = "desalojos detenidos";
+  static constexpr std::string_view spanish = "no desaloja";
   static constexpr std::string_view withholds = "node.evicted, node.ready-replicas, node.endpoints";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} stops evicting pods", "{node} deja de desalojar pods"};
@@ -167,7 +167,7 @@ struct EvictionsStop {
 /// Mark: a new pod of a rollout is unready, and has restarted or cannot start. Marked once for each rollout.
 struct RolloutWaits {
   static constexpr std::string_view name = "rollout-waits";
-  static constexpr std::string_view spanish = "despliegue en espera";
+  static constexpr std::string_view spanish = "despliegue parado";
   static constexpr std::string_view withholds = "node.rolled-out, node.updated-replicas, node.old-replicas";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} cannot complete its rollout yet",

@@ -134,7 +134,7 @@ struct StaleEndpoint {
 /// take it out of rotation.
 struct UncheckedTarget {
   static constexpr std::string_view name = "unchecked-target";
-  static constexpr std::string_view spanish = "destino sin comprobar";
+  static constexpr std::string_view spanish = "sin comprobar";
   static constexpr std::string_view withholds = "not node.healthy, node.take-out";
   static constexpr std::string_view settings = "health";
   static constexpr bool in_fingerprint = false;

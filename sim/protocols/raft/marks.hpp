@@ -260,7 +260,7 @@ struct VoteRefused {
 /// Thesis 4.2.3. It covers votes and pre-votes.
 struct VoteIgnored {
   static constexpr std::string_view name = "vote-ignored";
-  static constexpr std::string_view spanish = "ignora al candidato";
+  static constexpr std::string_view spanish = "ignora el voto";
   static constexpr std::string_view withholds = "peers.leader, candidate.state";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} ignores the candidate {candidate}",

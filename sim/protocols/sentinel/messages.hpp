@@ -197,7 +197,7 @@ struct Tilts {
 /// Marked when the primary answers with a new run id, and was not suspected meanwhile (+reboot).
 struct RestartUnsuspected {
   static constexpr std::string_view name = "restart-unsuspected";
-  static constexpr std::string_view spanish = "reinicio sin sospecha";
+  static constexpr std::string_view spanish = "reinicio rápido";
   static constexpr std::string_view withholds = "primary, node.master";
   static constexpr std::string_view settings = "down-after-milliseconds";
   static constexpr bool in_fingerprint = false;

@@ -131,7 +131,7 @@ struct Mended {
 /// Mark: the circuit breaker opens. A failed trial call does not repeat the mark.
 struct DependencySkipped {
   static constexpr std::string_view name = "dependency-skipped";
-  static constexpr std::string_view spanish = "omite la dependencia";
+  static constexpr std::string_view spanish = "omite dependencia";
   static constexpr std::string_view withholds = "node.served";
   static constexpr std::string_view settings = "breaker.max-failures, breaker.reset-timeout";
   static constexpr bool in_fingerprint = false;
@@ -160,7 +160,7 @@ struct DependencyCalled {
 /// Mark: the 1st, 2nd, 4th, 8th… trial call since the breaker opened has failed. The reason says how.
 struct DependencyStillSkipped {
   static constexpr std::string_view name = "dependency-still-skipped";
-  static constexpr std::string_view spanish = "sigue sin la dependencia";
+  static constexpr std::string_view spanish = "sigue omitiendo";
   static constexpr std::string_view withholds = "node.served, node.dependency-called";
   static constexpr std::string_view settings = "dependency-timeout, breaker.reset-timeout";
   static constexpr bool in_fingerprint = false;

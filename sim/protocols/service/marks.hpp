@@ -195,7 +195,7 @@ struct UnknownOperation {
 /// retries.
 struct RetryOverload {
   static constexpr std::string_view name = "retry-overload";
-  static constexpr std::string_view spanish = "sobrecarga por reintentos";
+  static constexpr std::string_view spanish = "sobrecarga";
   static constexpr std::string_view withholds = "not node.queue, not node.requests";
   static constexpr std::string_view settings = "retry, queue, load.retry-budget";
   static constexpr bool in_fingerprint = false;
@@ -218,7 +218,7 @@ struct RetryOverload {
 
 struct RetryOverloadEnds {
   static constexpr std::string_view name = "retry-overload-ends";
-  static constexpr std::string_view spanish = "fin de la sobrecarga";
+  static constexpr std::string_view spanish = "fin de sobrecarga";
   static constexpr std::string_view ends = "retry-overload";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} recovers from the retries", "{node} se recupera de los reintentos"};
@@ -243,7 +243,7 @@ struct CallStorm {
 /// Mark: at most 8 of the last 64 attempts were retries.
 struct CallStormFades {
   static constexpr std::string_view name = "call-retries-fade";
-  static constexpr std::string_view spanish = "menos llamadas repetidas";
+  static constexpr std::string_view spanish = "menos reintentos";
   static constexpr std::string_view ends = "call-retry-storm";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} retries few calls again", "{node} vuelve a reintentar pocas llamadas"};
@@ -259,7 +259,7 @@ struct CallStormFades {
 /// Mark: the 1st, 2nd, 4th, 8th… trial call since a breaker opened has failed. The reason says how.
 struct BreakerStaysOpen {
   static constexpr std::string_view name = "breaker-stays-open";
-  static constexpr std::string_view spanish = "circuito aún abierto";
+  static constexpr std::string_view spanish = "sigue abierto";
   static constexpr std::string_view withholds = "node.breaker-closes";
   static constexpr std::string_view settings = "timeout, breaker.reset-timeout";
   static constexpr bool in_fingerprint = false;
