@@ -73,7 +73,7 @@ constexpr Text kMeanLoad{
     "Cada trabajo ocupa el cuello de botella {0} de media. En toda la ejecución llegan {1} trabajos por segundo."};
 constexpr Text kUsedBy{"The time of the bottleneck goes to {}.",
                        "El tiempo del cuello de botella lo consume {}."};
-constexpr Text kWorkOf{"the protocol {0} of {1}", "el protocolo {0} de {1}"};
+constexpr Text kWorkOf{"work that comes from {1} ({0})", "el trabajo que viene de {1} ({0})"};
 constexpr Text kHeldFor{"Whoever holds the bottleneck spends much of that time {0}.",
                         "Quien ocupa el cuello de botella pasa buena parte de ese tiempo {0}."};
 constexpr Text kRetries{"Retries are {} of the work at the bottleneck.",

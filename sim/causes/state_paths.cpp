@@ -13,8 +13,8 @@ namespace {
 constexpr Text kSilenceIsKept{"nothing has arrived from {0} since {1} began at {2}",
                               "no llega nada de {0} desde que empezó {1}, a los {2}"};
 constexpr Text kNoNewAttempt{
-    "From the end of {0} at {1} to {4}, {2} and {3} sent each other no message of this protocol.",
-    "Entre el fin de {0}, a los {1}, y los {4}, {2} y {3} no se enviaron ningún mensaje de este protocolo."};
+    "since the end of {0}, {1} and {2} have sent each other no message of this protocol",
+    "desde el fin de {0}, {1} y {2} no se han enviado ningún mensaje de este protocolo"};
 
 /// The fault that stops the awaited messages at that time, or kNoFault.
 FaultId keeper_of(const Absence& silence, const Story& story, SimTime time) {
@@ -106,10 +106,11 @@ class StatePaths {
       if (story_.trouble_of(from, end + Duration{1}, until) != nullptr ||
           story_.messages().tally(from, to, absence.port, end, until).sent != 0)
         return;
-    chain_.meanwhile = joined(chain_.meanwhile, " ",
-                              say(kNoNewAttempt, fault_in_sentence(faults.front(), blueprint_),
-                                  time_text(end, blueprint_), name_in_sentence(absence.from, blueprint_),
-                                  name_in_sentence(absence.to, blueprint_), time_text(until, blueprint_)));
+    const UserText silence =
+        say(kNoNewAttempt, fault_in_sentence(faults.front(), blueprint_),
+            name_in_sentence(absence.from, blueprint_), name_in_sentence(absence.to, blueprint_));
+    chain_.branches.emplace_back().steps.push_back(
+        {.sentence = silence, .time = until, .event = silence, .is_own_event = true});
   }
 
   const Blueprint& blueprint_;
@@ -140,6 +141,8 @@ WhyChain why_kept(WhyChain chain, const Simulation& simulation, const Story& sto
   const UserText since = say(kSilenceIsKept, name_in_sentence(silence.silent, blueprint),
                              fault_in_sentence(keeper, blueprint), time_text(begin, blueprint));
   kept.steps.push_back({.sentence = begins, .brief = since, .time = begin, .fault = keeper, .event = begins});
+  kept.branches.emplace_back().steps.push_back(
+      {.sentence = since, .time = until, .event = since, .is_own_event = true});
   add_fault(kept.faults_besides, keeper);
   kept.start = WhyChain::Start::keeper;
   return kept;

@@ -212,7 +212,7 @@ class MarkWalker {
     const RetransmissionWait* longest = nullptr;
     for (const RetransmissionWait& b : story_.backoffs())
       if (std::minmax(b.from, b.to) == std::minmax(silence.from, silence.to) && b.seen <= effect &&
-          b.until >= mark.time && std::ranges::count(b.ports, silence.port) != 0 &&
+          b.until >= mark.time && b.until <= mark.ended && std::ranges::count(b.ports, silence.port) != 0 &&
           (longest == nullptr || b.until > longest->until))
         longest = &b;
     if (longest == nullptr) return;

@@ -173,7 +173,8 @@ class DecisionList {
     else if (refuses) one.priority = Priority::refusal;
     else if (!line.is_supporting && !mark.faults.empty())
       one.priority = has_rule ? Priority::decision : Priority::effect;
-    one.weight = is_linked && link->second ? 2 + int{has_rule} + int{refuses} : 1 + int{refuses};
+    const int stands = refuses && mark.ended > scope_.until ? 1 : 0;
+    one.weight = is_linked && link->second ? 2 + int{has_rule} + stands : 1 + stands;
     for (const std::uint32_t other : marks) add_node(one.step, mark_at(other).node);
     add_participants(mark, one.step);
     // The report names only one of the silent nodes.

@@ -169,7 +169,7 @@ void RecordedChain::add_waiting_connections(SimTime until) {
     const auto is_its_silence = [&](const auto& link) {
       const ToldMark& mark = story_.marks()[link.first];
       const auto& silence = mark.reason.absence;
-      return silence && mark.ended > until &&
+      return silence && mark.ended >= wait.until &&
              std::minmax(silence->from, silence->to) == std::minmax(wait.from, wait.to);
     };
     if (wait.healed == kNoFault || wait.seen > until || wait.until <= until ||

@@ -17,7 +17,8 @@ using causes::Lever;
 using LadderSource = RemedyLadder::Source;
 
 constexpr std::int64_t kFactorOfWord = 3, kLargestUsualFactor = 8;
-constexpr Text kWithSpeed{"With {0} working {1} times as fast", "Con una velocidad de {0} {1} veces mayor"};
+constexpr Text kWithSpeed{"With the group {0} working {1} times as fast",
+                          "Con el grupo {0} {1} veces más rápido"};
 constexpr Text kWithBandwidth{"With a bandwidth of {0} on {1}", "Con un ancho de banda de {0} en {1}"};
 
 std::string in_bits(Bandwidth bandwidth) {

@@ -75,7 +75,8 @@ UserText slower_reactions(const Blueprint& before, const Blueprint& after) {
     for (std::size_t l = 0; l < old.stack.size(); ++l) {
       const auto was = reaction_of(old.stack[l], old, before.seed),
                  is = reaction_of(changed.stack[l], changed, before.seed);
-      if (was && is && is->within > was->within + was->within / 10 && named.insert(old.stack[l].name).second)
+      if (was && is && was->within > Duration{0} && is->within > was->within + was->within / 10 &&
+          named.insert(old.stack[l].name).second)
         slower = joined(slower, "; ",
                         say(kRemedySlows, old.stack[l].name, both(to_three_digits(is->within)),
                             both(to_three_digits(was->within))));
@@ -145,8 +146,10 @@ RemedyPrice price_of_change(const Simulation& before, const Simulation& after, s
   if (is.outage) add_if_worse(*is.outage, listed(was.outage));
   if (is.requests.not_ok > was.requests.not_ok + was.requests.not_ok / 10)
     add(say(kRemedyCosts, count_text(is.requests.not_ok), count_text(was.requests.not_ok)));
+  // A late answer is no price for a request that would have failed.
+  const bool serves_more = 2 * is.requests.not_ok < was.requests.not_ok;
   if (const Duration old = slowest_answer(before), now = slowest_answer(after);
-      old > Duration{0} && now > 2 * old + std::chrono::seconds{1})
+      old > Duration{0} && now > 2 * old + std::chrono::seconds{1} && !serves_more)
     add(say(kRemedyDelays, both(to_three_digits(now)), both(to_three_digits(old))));
   add(worse_expectations(before, after, stated));
   add(slower_reactions(before.blueprint(), after.blueprint()));

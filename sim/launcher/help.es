@@ -226,11 +226,11 @@ Ejemplos
 Explica una expectativa, un evento o un fallo de una ejecución.
 Uso: ./netsplit why ESCENARIO N|NOMBRE [opciones]
 
-N es el número de una expectativa en el informe. NOMBRE es el nombre de un fallo
-o de una expectativa, una línea del informe como "c sospecha de a", una línea de
-una traza entre comillas simples, un `subject` del informe JSON o una marca:
-promote#2 es la segunda promoción. Use las mismas opciones que con `run`, para
-que la ejecución sea la misma.
+N es el número de una expectativa en el informe, y N.4 es la línea 4 de su
+respuesta. NOMBRE es el nombre de un fallo o de una expectativa, una línea del
+informe como "c sospecha de a", una línea de una traza entre comillas simples,
+un `subject` del informe JSON o una marca: promote#2 es la segunda promoción.
+Use las mismas opciones que con `run`, para que la ejecución sea la misma.
 
 Cambiar la ejecución
   --seed N                otros números aleatorios. Por defecto, los del archivo
@@ -245,8 +245,8 @@ Cambiar la ejecución
 
 Otras opciones
   --json                  imprime la explicación como JSON
-  --details               muestra también toda la cadena de eventos, las causas
-                          menores y más remedios
+  --details               muestra también las demás líneas, toda la cadena de
+                          eventos y más remedios
   --diagram ARCHIVO       dibuja en SVG un diagrama de secuencia con los pasos
                           que llevan al resultado
   --lang en|es            idioma de la salida. Por defecto, el de LANG

@@ -57,6 +57,7 @@ constexpr std::pair<Release, std::string_view> kAddedNames[] = {
 };
 
 constexpr std::string_view kMarksAfterStorms =
+    "hints-stop, replacement-waits, "
     "breaker-stays-open, bulkhead-full, call-retries-fade, call-retry-storm, connections-full, "
     "dependency-called, dependency-skipped, ejection-denied, election-delayed, entities-not-restarted, "
     "eviction-waits, evictions-stop, keeps-upstream, keeps-waiting, metrics-missing, no-demotion, "

@@ -14,12 +14,20 @@ ROOT = pathlib.Path(__file__).parents[2]
 DATA = ROOT / "tests/data/why"
 # The file, the expectation, and a setting that one of its remedies must change.
 CASES = [
-    (DATA / "failsafe.json", 1, "patroni.retry-timeout"),
-    (DATA / "sentinels-late.json", 1, "sentinel.down-after-milliseconds"),
-    (DATA / "no-live-upstreams.json", 1, "load-balancer.outlier-detection.errors"),
+    (DATA / "no-live-upstreams.json", 1, "load-balancer.healthy-panic-threshold"),
     (DATA / "old-master-diverged.json", 1, "primary-replica.replication"),
     (DATA / "far-database.json", 1, "server.workers"),
-    (ROOT / "docs/examples/not-synchronous.json", 2, "patroni.synchronous-mode"),
+    (DATA / "lag-too-large.json", 1, "patroni.maximum-lag-on-failover"),
+    (DATA / "witness-sees-primary.json", 1, "repmgr.primary-visibility-consensus"),
+    (DATA / "retries-on-small-pool.json", 1, "service.pool"),
+    (DATA / "retries-on-small-pool.json", 2, "service.pool"),
+    (DATA / "busy-node-flaps.json", 1, "speed"),
+    (DATA / "shards-stay-unassigned.json", 1, "sharding.remember-entities"),
+    (DATA / "client-waits-for-dead-primary.json", 2, "register-client.patience"),
+    (DATA / "probe-kills-busy-pod.json", 1, "server.workers"),
+    (DATA / "probe-kills-busy-pod.json", 2, "server.workers"),
+    (DATA / "post-sent-twice.json", 1, "orders.idempotent"),
+    (DATA / "deaf-server.json", 1, "raft.pre-vote"),
 ]
 ACCIDENTS = ["primary-replica.silence", "primary-replica.appendonly", "server.dependency-timeout"]
 
@@ -48,6 +56,16 @@ def harms(report):
 
 
 class RemediesTest(unittest.TestCase):
+    def test_a_setting_that_only_outwaits_the_fault_is_called_no_remedy(self):
+        answer = netsplit("why", DATA / "probe-kills-busy-pod.json", 1, "--json")
+        rejected = "--set pod.liveness-probe.failure-threshold=12 is no remedy"
+        self.assertTrue(any(line["text"]["en"].startswith(rejected) for line in answer["lines"]))
+        flags = "--set", "pod.liveness-probe.failure-threshold=12", "-q", "--json"
+        longer = "--set", "/timeline/0/for=450s", "--set", "/length=20min"
+        for more, verdict in ((), "held"), (longer, "failed"):
+            report = netsplit("run", DATA / "probe-kills-busy-pod.json", *flags, *more)
+            self.assertEqual(report["expectations"][0]["verdict"], verdict)
+
     def test_each_printed_remedy_holds_with_moved_faults_and_names_its_harm(self):
         draws = random.Random(117)
         for path, number, setting in CASES:

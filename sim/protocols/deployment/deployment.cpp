@@ -246,6 +246,7 @@ void Controller::evict(Ctx& ctx) {
     ctx.missing(pod.node, place.heard);
     ctx.mark(Evicted{pod.node});
     delete_pod(ctx, pod);
+    if (std::holds_alternative<StatefulSet>(ctx.config().strategy)) ctx.mark(ReplacementWaits{pod.node});
   }
 }
 

@@ -75,7 +75,7 @@ struct Controller : Scalable {
   using Provides = List<Scalable>;
   using Commands = List<Rollout, DeletePod>;
   using Marks = List<RolledOut, RolloutStalls, PodDeleted, HostLost, Evicted, PodPending, EvictionWaits,
-                     EvictionsStop, RolloutWaits>;
+                     EvictionsStop, RolloutWaits, ReplacementWaits>;
   enum class Timer : std::uint8_t { monitor, endpoints, available, deadline };
   static constexpr std::string_view timer_names[] = {"monitor", "endpoints", "available", "deadline"};
   static constexpr Measure measures[] = {

@@ -111,10 +111,27 @@ struct HostLost {
 struct Evicted {
   static constexpr std::string_view name = "evicted";
   static constexpr std::string_view spanish = "pod desalojado";
+  static constexpr std::string_view ends = "eviction-waits";
   static constexpr std::string_view settings = "toleration";
   static constexpr Text says{"{node} evicts the pod on {pod}", "{node} desaloja el pod de {pod}"};
   NodeId pod;
   static void fields(Fields<Evicted>& f);
+};
+
+/// Source: kubernetes.io, "Force Delete StatefulSet Pods".
+struct ReplacementWaits {
+  static constexpr std::string_view name = "replacement-waits";
+  static constexpr std::string_view spanish = "no lo sustituye";
+  static constexpr std::string_view withholds = "node.ready-replicas, node.endpoints";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not replace the evicted pod on {pod}",
+                             "{node} no sustituye el pod desalojado de {pod}"};
+  static constexpr Text because{"a StatefulSet waits until the host confirms the end of the pod",
+                                "un StatefulSet espera a que la máquina confirme que el pod ha terminado"};
+  NodeId pod;
+  static void fields(Fields<ReplacementWaits>& f) {
+    f("pod", &ReplacementWaits::pod, {"the node of the pod", "el nodo del pod"});
+  }
 };
 
 struct PodPending {

@@ -18,7 +18,7 @@ void Patroni::Config::fields(Fields<Config>& f) {
     {"time after the last renewal at which the leader key expires",
      "tiempo desde la última renovación hasta que caduca la clave de líder"})
       .at_least(std::chrono::seconds{1})
-      .may_become("30s")
+      .may_raise()
       .reviewed();
   f("loop-wait", &Config::loop_wait,
     {"time between two loops of the agent", "tiempo entre dos ciclos del agente"})

@@ -168,8 +168,8 @@ struct WriteOutdated {
   static constexpr Text says{"{node} accepts a write for key {key} that the replicas discard",
                              "{node} acepta una escritura de la clave {key} que las réplicas descartan"};
   static constexpr Text because{
-      "the clock of {clock} stamped it {behind} before an earlier write, and the latest timestamp wins",
-      "el reloj de {clock} la fechó {behind} antes que una escritura anterior, y gana la marca de tiempo más reciente"};
+      "the clocks differ: an earlier write has a timestamp {behind} after that of {clock}, and the latest one wins",
+      "los relojes difieren: una escritura anterior tiene una marca de tiempo {behind} posterior a la de {clock}, y gana la más reciente"};
   std::int64_t key = 0;
   NodeId clock = kNobody;
   Duration behind{0};
@@ -178,6 +178,23 @@ struct WriteOutdated {
     f("clock", &WriteOutdated::clock, {"the node that stamped the write", "el nodo que fechó la escritura"});
     f("behind", &WriteOutdated::behind,
       {"its distance to the stored timestamp", "su distancia a la marca de tiempo guardada"});
+  }
+};
+
+/// Mark: a coordinator has begun to drop the writes for a silent replica.
+struct HintsStop {
+  static constexpr std::string_view name = "hints-stop";
+  static constexpr std::string_view spanish = "ya no le guarda";
+  static constexpr std::string_view withholds = "replica.keys";
+  static constexpr std::string_view settings = "max-hint-window";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} stores no more hints for {replica}",
+                             "{node} deja de guardar escrituras para {replica}"};
+  static constexpr Text because{"that replica has been silent for longer than max-hint-window",
+                                "esa réplica lleva más de max-hint-window sin responder"};
+  NodeId replica = kNobody;
+  static void fields(Fields<HintsStop>& f) {
+    f("replica", &HintsStop::replica, {"the silent replica", "la réplica que no responde"});
   }
 };
 

@@ -240,9 +240,12 @@ void QuorumStore::finish(Ctx& ctx, std::uint64_t request) {
     if (asked.instead_of != kNobody) continue;
     if (operation.kind == RegisterCall::put) {
       const auto has_it = [&](const Asked& one) { return one.instead_of == asked.node && one.has_answered; };
-      if (!asked.has_answered && ctx.config().hints && !is_hint_window_over(ctx, asked.node) &&
-          std::none_of(operation.asked.begin(), operation.asked.end(), has_it))
-        keep_hint(ctx, asked.node, operation.key, operation.entry);
+      if (asked.has_answered) unhinted_.erase(asked.node);
+      if (asked.has_answered || !ctx.config().hints ||
+          std::any_of(operation.asked.begin(), operation.asked.end(), has_it))
+        continue;
+      if (!is_hint_window_over(ctx, asked.node)) keep_hint(ctx, asked.node, operation.key, operation.entry);
+      else if (unhinted_.insert(asked.node).second) ctx.mark(quorum_store::HintsStop{asked.node});
     } else if (ctx.config().read_repair && asked.has_answered && asked.read.is_older_than(operation.entry)) {
       ctx.add(1, 1);
       ctx.send(asked.node, quorum_store::Repair{operation.key, operation.entry});

@@ -90,7 +90,7 @@ struct QuorumStore {
   using Serves = List<quorum_store::Port, RegisterPort>;
   using Calls = List<RegisterReplies>;
   using Marks = List<quorum_store::FallsShort, quorum_store::HandsOver, quorum_store::Forgets,
-                     quorum_store::WriteOutdated>;
+                     quorum_store::WriteOutdated, quorum_store::HintsStop>;
   enum class Timer : std::uint8_t { late, leg, hand_over, speculate, sync };
   static constexpr std::string_view timer_names[] = {"late", "leg", "hand-over", "speculate", "sync"};
   enum Remembered : std::uint8_t { kValue };
@@ -221,6 +221,8 @@ struct QuorumStore {
   std::uint64_t letters_posted_ = 0;
   /// Who did not answer the last time. Another one is asked beside them at once where quorums are sloppy.
   NodeSet silent_;
+  /// The silent replicas for which HintsStop is marked.
+  std::set<NodeId> unhinted_;
   /// Keys whose last operation fell short: that is told once, until one succeeds.
   std::set<std::int64_t> short_keys_;
   /// Operations that fell short, for the badge.

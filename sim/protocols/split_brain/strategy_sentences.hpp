@@ -51,8 +51,8 @@ inline constexpr Text members_on_the_move{
     "members are joining or leaving, so the other side may count differently",
     "hay miembros que entran o salen: el otro lado puede contar de otra forma"};
 inline constexpr Text unstable{
-    "reachability kept changing for longer than stable-after plus down-all-when-unstable",
-    "la alcanzabilidad siguió cambiando durante más de stable-after más down-all-when-unstable"};
+    "reachability was never stable for stable-after, within stable-after plus down-all-when-unstable",
+    "en un plazo de stable-after más down-all-when-unstable, la alcanzabilidad nunca estuvo estable durante stable-after"};
 inline constexpr Text indirectly_connected{
     "the reports do not fit two sides: some members may reach nodes that others cannot",
     "los avisos no encajan con dos lados: puede que unos miembros alcancen nodos que otros no"};
