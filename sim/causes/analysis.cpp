@@ -66,7 +66,7 @@ class Analyst {
     if (shortfall && !groups.all.empty() && (result_.chain.steps.empty() || adds_to_chain))
       result_.summary = text_.summary(groups, *shortfall);
     else groups = paths_of_state(simulation_, story_, walker_, expectation, result_.chain);
-    if (groups.all.empty()) return add_needed_steps(result_.chain);
+    if (groups.all.empty()) return;
     const Path& first = groups.all.front().example();
     // A path to the beginning of a state does not show why it was still there when it was judged.
     const bool only_begins = groups.counted == Counted::events && result_.chain.steps.empty() &&
@@ -208,17 +208,6 @@ class Analyst {
           add_fault(steps, at(set).fault);
     }
     return steps;
-  }
-
-  /// A mark's reason does not include a changed setting of a layer on its path.
-  void add_needed_steps(WhyChain& chain) {
-    if (chain.mark == SentMessage::kNoMark) return;
-    const std::vector<RowId> rows = rows_to(walker_.graph().row_of(story_.marks()[chain.mark].event));
-    for (std::map<FaultId, RowId> marks;
-         const FaultId step : steps_touching({rows.begin(), rows.end()}, marks))
-      if (effect_of(simulation_.step_of(step).verb) == VerbEffect::sets_parameters &&
-          may_blame(step, &confirmed_.needed) && !names_fault(chain, step))
-        add_branch(chain, why_fault(simulation_, story_, step));
   }
 
   void add_steps(const std::set<RowId>& rows) {

@@ -8,17 +8,9 @@
 
 #include "sim/causes/violating_operation.hpp"
 #include "sim/run/simulation.hpp"
-#include "sim/words/fault_text.hpp"
-#include "sim/words/words.hpp"
 
 namespace netsplit::causes {
 namespace {
-
-constexpr Text kCountedEvents{"The {0} events, by their recorded cause: {1}.",
-                              "Los {0} eventos, según su causa registrada: {1}."};
-constexpr Text kAllCounted{"All {0} events lead back to {1}.", "Los {0} eventos se remontan a {1}."};
-constexpr Text kCountedFrom{"{0} from {1}", "{0} por {1}"},
-    kCountedPlain{"{} without a fault", "{} sin ningún fallo"};
 
 /// Finds the first mark that belongs to a total that the claim read and that is not 0. kNoMark if there is
 /// none.
@@ -95,24 +87,6 @@ std::uint32_t mark_of_group(std::uint32_t first, const PathGroup& group, const S
   return first;
 }
 
-/// Counts the marks by their faults. Empty if none has a fault.
-UserText shares_of_faults(const std::vector<std::uint32_t>& marks, const Story& story,
-                          const Blueprint& blueprint) {
-  std::map<std::vector<FaultId>, std::size_t> counts;
-  for (const std::uint32_t mark : marks) ++counts[story.marks()[mark].faults];
-  UserText list;
-  for (const auto& [faults, count] : counts) {
-    UserText names;
-    for (const FaultId fault : faults)
-      names = joined(
-          names, " + ",
-          fault_in_sentence(fault, blueprint, story.span_of(fault, story.marks()[marks.back()].time).first));
-    if (counts.size() == 1) return faults.empty() ? UserText{} : say(kAllCounted, count, names);
-    list = joined(list, ", ", faults.empty() ? say(kCountedPlain, count) : say(kCountedFrom, count, names));
-  }
-  return say(kCountedEvents, marks.size(), list);
-}
-
 RowId mark_of_last_change(const Walker& walker, const Shortfall& shortfall, SimTime until) {
   const auto& all = walker.graph().contributions;
   const auto changes = all.find(Source::field(field_of(*shortfall.operand, shortfall.nodes.front())));
@@ -152,11 +126,7 @@ WhyChain why_counted(const Simulation& simulation, const Story& story, std::size
   };
   const bool is_typical = std::ranges::count_if(marks, is_alike) == std::ssize(part);
   if (turn == marks.back() && is_typical) return why_mark(simulation, story, turn);
-  WhyChain chain =
-      why_mark(simulation, story, end_of_loop(marks, story).value_or(is_typical ? turn : part.front()));
-  if (story.marks_told() == story.marks().size())
-    chain.besides = joined(chain.besides, " ", shares_of_faults(marks, story, simulation.blueprint()));
-  return chain;
+  return why_mark(simulation, story, end_of_loop(marks, story).value_or(is_typical ? turn : part.front()));
 }
 
 WhyChain why_number(const Simulation& simulation, const Story& story, const Walker& walker,

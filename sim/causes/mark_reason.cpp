@@ -120,11 +120,6 @@ UserText with_rule(const ToldMark& mark, const Blueprint& blueprint) {
   return with_reason(says_of(mark, blueprint), with_pronoun(rule_of(mark, blueprint), mark, blueprint));
 }
 
-bool only_follows_another(const ToldMark& mark, const Story& story, const Blueprint& blueprint) {
-  return mark.because.empty() && blueprint.protocols[mark.layer.index()]->marks[mark.index].because.empty() &&
-         reason_words(mark, story, blueprint, Length::brief).is_clause;
-}
-
 UserText with_pronoun(const UserText& reason, const ToldMark& mark, const Blueprint& blueprint) {
   const UserText says = says_of(mark, blueprint);
   const auto in = [&](Language language, std::string_view pronoun) -> std::string {

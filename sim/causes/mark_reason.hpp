@@ -40,9 +40,6 @@ UserText with_pronoun(const UserText& reason, const ToldMark& mark, const Bluepr
 /// "a received the message “state” from c, sent at 90.04 s".
 UserText heard_text(NodeId node, const SentMessage& message, const Blueprint& blueprint);
 
-/// Whether the mark has no reason of its own, and follows from another event.
-bool only_follows_another(const ToldMark& mark, const Story& story, const Blueprint& blueprint);
-
 /// A node other than `but` that the fault had stopped at the time of the mark. A node that the mark names
 /// comes first. Null if there is none.
 const Trouble* named_trouble(const ToldMark& mark, FaultId fault, const Story& story,

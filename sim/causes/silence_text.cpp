@@ -59,8 +59,6 @@ constexpr Text kClockChanged{"{1} changed the clock of {0}", "{1} cambió el rel
 constexpr Text kParameterChanged{"{1} changed a parameter of {0}", "{1} cambió un parámetro de {0}"};
 constexpr Text kBusy{"the processor of {0} was busy", "el procesador de {0} estaba ocupado"};
 constexpr Text kSlowed{"{1} slowed {0} down", "{1} ralentizó a {0}"};
-constexpr Text kMeanwhileSome{"While {4} lasted, {0} received only {1} of {2} from {3}.",
-                              "Mientras duró {4}, {0} solo recibió {1} de {2} de {3}."};
 
 constexpr Text kOneBackoff{"the connection from {0} to {1} waits for its next retransmission, until {2}",
                            "la conexión de {0} hacia {1} espera a su siguiente retransmisión, hasta los {2}"};
@@ -158,7 +156,6 @@ class Account {
                                  say(kOfKind, messages(*of, share.count), name(of->from), name(of->to),
                                      fate_of(share, *of), share.count));
     }
-    if (account.fault != kNoFault) account.meanwhile = meanwhile(account.fault);
     return account;
   }
 
@@ -192,23 +189,6 @@ class Account {
       return say(kUnderWayBehind, one_message(large->port, large->index, blueprint_), size, share.count);
     }
     return under_way_text(share, a, story_, blueprint_);
-  }
-
-  UserText meanwhile(FaultId fault) const {
-    const Absence& a = absence_;
-    const auto [begin, end] = story_.span_of(fault, a.noticed);
-    const MessageLog::Tally tally = story_.messages().tally(a.to, a.from, a.port, begin, end);
-    // The line that describes the fault already covers a complete cut.
-    if (tally.delivered == tally.sent || tally.delivered == 0) return {};
-    // What comes back may be of another kind.
-    std::uint8_t kind = a.index;
-    story_.messages().look_back(a.to, a.from, a.port, [&, until = end](const SentMessage& m) {
-      if (m.sent < until) kind = m.index;
-      return m.sent >= until;
-    });
-    const UserText sent = so_many_messages(tally.sent, a.port, kind, blueprint_);
-    return say(kMeanwhileSome, name(a.from), tally.delivered, sent, name(a.to),
-               fault_in_sentence(fault, blueprint_));
   }
 
   const Absence& absence_;

@@ -28,8 +28,6 @@ struct SilenceAccount {
   UserText brief;
   /// The fault that stopped most of the messages, or kNoFault.
   FaultId fault = kNoFault;
-  /// Describes the messages that arrived in the opposite direction during the fault. May be empty.
-  UserText meanwhile;
   /// Null unless it explains the silence.
   const Trouble* trouble = nullptr;
 };

@@ -330,7 +330,6 @@ class MarkWalker {
       // Nothing was lost: what the step says of it has no step of its own.
       chain.steps.back().brief_cause = account.brief;
     }
-    chain.meanwhile = account.meanwhile;
   }
 
   const Blueprint& blueprint_;
@@ -347,13 +346,6 @@ bool names_fault(const WhyChain& chain, FaultId fault) {
   return std::binary_search(chain.faults_besides.begin(), chain.faults_besides.end(), fault) ||
          std::ranges::any_of(chain.steps, [&](const WhyStep& step) { return step.fault == fault; }) ||
          std::ranges::any_of(chain.also, [&](const WhyChain& other) { return names_fault(other, fault); });
-}
-
-void add_besides(WhyChain& chain, const UserText& sentence, FaultId fault,
-                 const std::vector<FaultId>* to_blame) {
-  if (fault == kNoFault || !may_blame(fault, to_blame) || names_fault(chain, fault)) return;
-  chain.besides = joined(chain.besides, " ", sentence);
-  add_fault(chain.faults_besides, fault);
 }
 
 void add_branch(WhyChain& chain, WhyChain branch) {

@@ -43,7 +43,7 @@ struct WhyChain {
   UserText what;
   /// Towards the past.
   std::vector<WhyStep> steps;
-  /// Tells what the other side missed meanwhile; may be empty.
+  /// A remark that follows the steps. May be empty.
   UserText meanwhile;
   /// No event tells why: these only say what happened in the meantime.
   bool is_only_meanwhile = false;
@@ -75,10 +75,6 @@ bool may_blame(FaultId fault, const std::vector<FaultId>* to_blame);
 
 /// Whether the chain, or a chain of its `also`, names the fault.
 bool names_fault(const WhyChain& chain, FaultId fault);
-
-/// Adds a sentence about a fault to `besides`, unless the chain names the fault or may not blame it.
-void add_besides(WhyChain& chain, const UserText& sentence, FaultId fault,
-                 const std::vector<FaultId>* to_blame);
 
 /// Adds a further path to the chain, with its faults.
 void add_branch(WhyChain& chain, WhyChain branch);

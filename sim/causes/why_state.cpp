@@ -8,20 +8,14 @@
 
 #include "sim/causes/analysis.hpp"
 #include "sim/causes/counted_marks.hpp"
-#include "sim/causes/silence_text.hpp"
 #include "sim/causes/state_paths.hpp"
 #include "sim/causes/why.hpp"
 #include "sim/causes/why_two_holders.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/subjects.hpp"
-#include "sim/words/fault_text.hpp"
 
 namespace netsplit {
 namespace {
-
-constexpr Text kLastsToTheEnd{"It lasts to the end of the run.", "Dura hasta el final de la ejecución."};
-constexpr Text kNotWithdrawn{"This report was not withdrawn: {0} because of {1}, {2}.",
-                             "Ese aviso no se retiró: {0} por {1}, {2}."};
 
 /// A property that was read: the protocol that declares it, as singleton does no-instance, and the nodes in
 /// which it was seen, as the two of two-clusters; null and none if no property was read.
@@ -97,20 +91,6 @@ WhyChain why_down(const Simulation& simulation, const Story& story, const NodeSe
   return first;
 }
 
-/// Where an answer was lost: what stopped the first node that was asked in vain from then on. Empty if the
-/// others live.
-UserText asked_in_vain(const Simulation& simulation, const Story& story, const Turn& since, SimTime until) {
-  const SentMessage* const lost = story.lost_of(since.event, since.time);
-  if (lost == nullptr) return {};
-  for (const Trouble& trouble : story.troubles()) {
-    if (trouble.kind != Trouble::Kind::exited || trouble.begin < since.time || trouble.end <= until) continue;
-    if (story.messages().tally(lost->from, trouble.node, lost->port, trouble.begin, until).sent == 0)
-      continue;
-    return why_down(simulation, story, {trouble.node}, until).steps.front().sentence;
-  }
-  return {};
-}
-
 /// Several nodes may report the same. If the mark's report was withdrawn, returns the last one that stands.
 std::uint32_t standing_report(const Story& story, std::uint32_t mark, SimTime until,
                               const Blueprint& blueprint) {
@@ -127,21 +107,17 @@ std::uint32_t standing_report(const Story& story, std::uint32_t mark, SimTime un
   return mark;
 }
 
-/// If the chain's mark is another node's report, and that node went down before it withdrew the report, adds
-/// the fault that took it down.
-void add_lost_witness(const Story& story, const NodeSet& concerned, SimTime until, const Blueprint& blueprint,
+/// A node that is down cannot withdraw its report. Adds the reason why it is down as a branch.
+void add_lost_witness(const Simulation& simulation, const Story& story, SimTime until,
                       const std::vector<FaultId>* to_blame, WhyChain& chain) {
   const ToldMark& mark = story.marks()[chain.mark];
-  const std::vector<MarkInfo>& kinds = blueprint.protocols[mark.layer.index()]->marks;
+  const std::vector<MarkInfo>& kinds = simulation.blueprint().protocols[mark.layer.index()]->marks;
   const auto ends_it = [&](const MarkInfo& later) { return ends_state(later, kinds[mark.index]); };
-  const bool is_report = !subjects_of(mark, blueprint).empty() && std::ranges::any_of(kinds, ends_it);
-  if (!is_report || mark.ended <= until || contains(concerned, mark.node)) return;
-  const Trouble* const trouble = story.trouble_of(mark.node, until, until);
-  if (trouble == nullptr || trouble->by == kNoFault) return;
-  add_besides(chain,
-              say(kNotWithdrawn, words_of(*trouble, blueprint), fault_in_sentence(trouble->by, blueprint),
-                  span_text(trouble->begin, trouble->end)),
-              trouble->by, to_blame);
+  if (subjects_of(mark, simulation.blueprint()).empty() || std::ranges::none_of(kinds, ends_it)) return;
+  WhyChain down = why_down(simulation, story, {mark.node}, until, to_blame);
+  if (mark.ended <= until || down.steps.empty()) return;
+  add_fault(down.faults_besides, down.steps.back().fault);
+  add_branch(chain, std::move(down));
 }
 
 /// The last mark in which a node said, since it became so, why it stays so: a reason that the layer gave
@@ -236,27 +212,19 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
       return f.value && f.value->type == ValueType::number && !f.is_size;
     };
     const auto is_set = [](const Finding& f) { return f.value && f.value->type == ValueType::nodes; };
-    const bool counts = std::any_of(witness.readings.begin(), witness.readings.end(), is_number);
-    const bool is_turn_of_property = of.home != nullptr;
-    if (chain.mark != SentMessage::kNoMark && !was_broken && !counts && !is_turn_of_property) {
+    if (chain.mark != SentMessage::kNoMark && !was_broken && of.home == nullptr &&
+        std::ranges::none_of(witness.readings, is_number)) {
       // Which nodes are in a set follows from what was marked of each of them.
-      const std::uint32_t given =
-          std::any_of(witness.readings.begin(), witness.readings.end(), is_set)
-              ? SentMessage::kNoMark
-              : reason_given_since(story, concerned, of.layers, *witness.since, witness.time, blueprint);
-      if (given != SentMessage::kNoMark) return why_mark(simulation, story, given);
+      const auto given =
+          reason_given_since(story, concerned, of.layers, *witness.since, witness.time, blueprint);
+      if (given != SentMessage::kNoMark && std::ranges::none_of(witness.readings, is_set))
+        return why_mark(simulation, story, given);
       chain = why_mark(simulation, story, standing_report(story, chain.mark, witness.time, blueprint));
-      add_lost_witness(story, concerned, witness.time, blueprint, to_blame, chain);
+      add_lost_witness(simulation, story, witness.time, to_blame, chain);
       return chain;
     }
-    if (!chain.steps.empty()) {
-      if (holders.size() >= 2) add_other_holder(simulation, story, holders, witness.time, to_blame, chain);
-      if (chain.meanwhile.empty() && end_of_condition(simulation, story, witness) == kForever)
-        chain.meanwhile = say(kLastsToTheEnd);
-      if (chain.meanwhile.empty() && !was_broken)
-        chain.meanwhile = asked_in_vain(simulation, story, *witness.since, witness.time);
-      return chain;
-    }
+    if (holders.size() >= 2) add_other_holder(simulation, story, holders, witness.time, to_blame, chain);
+    if (!chain.steps.empty()) return chain;
   }
   if (judgement.verdict != Verdict::failed) return {};
   // The state never changed. Its own layer may have said why, but no edge proves it.
@@ -353,7 +321,6 @@ WhyChain causes::why_state(const Simulation& simulation, const Story& story, std
     if (WhyChain begun = why_turn(simulation, story, *since);
         begun.mark != SentMessage::kNoMark && story.marks()[begun.mark].misses_a_set)
       chain = std::move(begun);
-
   add_branch(chain, why_mark(simulation, story, mark));
   return chain;
 }

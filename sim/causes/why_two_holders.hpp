@@ -11,7 +11,7 @@ namespace netsplit {
 NodeSet holders_of_one_thing(const Simulation& simulation, const Witness& witness);
 
 /// The chain explains how one of the `holders` got a role that only one may have. Adds a chain for another
-/// one, and the faults that acted between the two events. `to_blame`: as for why_expectation.
+/// one. `to_blame` has no effect.
 void add_other_holder(const Simulation& simulation, const Story& story, const NodeSet& holders, SimTime until,
                       const std::vector<FaultId>* to_blame, WhyChain& chain);
 

@@ -96,14 +96,8 @@ void add_chain(Explanation& answer, const WhyChain& chain, const Story& story, c
   add_events(answer, causes::events_of(chain, story, blueprint), blueprint);
   if (!chain.meanwhile.empty()) answer.lines.push_back({PartKind::text, chain.meanwhile, true});
   for (const WhyChain& other : chain.also) {
-    const std::size_t first = answer.lines.size();
     answer.lines.push_back({PartKind::title, say(kTheOther)});
     add_chain(answer, other, story, blueprint);
-    std::uint32_t mark = chain.mark;
-    for (std::size_t i = 1; i < chain.steps.size() && mark != SentMessage::kNoMark && mark != other.mark; ++i)
-      mark = story.marks()[mark].reason.mark;
-    // The first list has these events already.
-    if (mark == other.mark) make_minor(answer, first);
   }
   if (!chain.besides.empty()) answer.lines.push_back({PartKind::text, chain.besides, true});
 }

@@ -37,12 +37,13 @@ FaultId fault_of_delay(const SentMessage& message, const Story& story, const Blu
   constexpr int kFarLonger = 4;
   if (message.fate != SentMessage::Fate::delivered) return kNoFault;
   FaultId fault = message.fault;
-  for (const Step& step : blueprint.scenario.timeline) {
-    const auto [begin, end] = story.span_of(step.id, message.sent);
-    if (fault != kNoFault || effect_of(step.verb) != VerbEffect::impairs_links || begin > message.sent ||
-        end <= message.sent)
+  for (const FaultMoment& moment : story.moments()) {
+    if (fault != kNoFault || moment.time > message.sent) break;
+    const Step& step = blueprint.scenario.timeline[moment.fault.index()];
+    if (!moment.begins || effect_of(step.verb) != VerbEffect::impairs_links ||
+        story.span_of(step.id, moment.time).second <= message.sent)
       continue;
-    const auto sides = named_sides(step.id, story.occurrence_of(step.id, begin), blueprint);
+    const auto sides = named_sides(step.id, moment.occurrence, blueprint);
     const auto is_named = [&](NodeId node) {
       return std::ranges::any_of(*sides, [&](const NodeSet& side) { return contains(side, node); });
     };

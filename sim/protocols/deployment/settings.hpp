@@ -184,7 +184,7 @@ struct EvictionsStop {
 /// Mark: a new pod of a rollout is unready, and has restarted or cannot start. Marked once for each rollout.
 struct RolloutWaits {
   static constexpr std::string_view name = "rollout-waits";
-  static constexpr std::string_view spanish = "despliegue parado";
+  static constexpr std::string_view spanish = "espera a un pod";
   static constexpr std::string_view withholds = "node.rolled-out, node.updated-replicas, node.old-replicas";
   static constexpr bool in_fingerprint = false;
   static constexpr Text says{"{node} cannot complete its rollout yet",

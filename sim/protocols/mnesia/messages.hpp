@@ -155,8 +155,8 @@ struct NoMajority {
   static constexpr std::string_view spanish = "sin mayoría";
   static constexpr Text says{"{node} aborts transactions with no_majority",
                              "{node} aborta las transacciones con no_majority"};
-  static constexpr Text because{"at most half of the replicas run with {nodes:it|each}",
-                                "con {nodes:él|cada uno} funciona como mucho la mitad de las réplicas"};
+  static constexpr Text because{"at most half of the replicas run with it",
+                                "con él funciona como mucho la mitad de las réplicas"};
 };
 
 }  // namespace netsplit::mnesia

@@ -195,7 +195,7 @@ struct UnknownOperation {
 /// retries.
 struct RetryOverload {
   static constexpr std::string_view name = "retry-overload";
-  static constexpr std::string_view spanish = "sobrecarga";
+  static constexpr std::string_view spanish = "muchos reintentos";
   static constexpr std::string_view withholds = "not node.queue, not node.requests";
   static constexpr std::string_view settings = "retry, queue, load.retry-budget";
   static constexpr bool in_fingerprint = false;

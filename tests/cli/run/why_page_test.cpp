@@ -195,7 +195,7 @@ TEST_CASE("why names all faults that an expectation needs together") {
     "expect": [{"never": "a.suspects == {b, c}"}]})");
   const std::string page = call({"why", file, "1"}).out;
   INFO(page);
-  CHECK(has_in_order(page, {"Tested: without any one of «one» and «other»,"}));
+  CHECK(has_in_order(page, {"Tested: if any one of «one» and «other» is left out,"}));
 }
 
 TEST_CASE("why compares the runs with and without a fault in a table, before the consequences") {

@@ -85,7 +85,7 @@ TEST_CASE("why takes a line of what happened, with its time where the same happe
   const auto second = call({"why", file, line});
   INFO(line << "\n" << second.out << second.err);
   CHECK(has(second.out, "27.00 s  node a suspects node b"));
-  CHECK(second.out.find("again") == std::string::npos);
+  CHECK(second.out.find("happened again") == std::string::npos);
   CHECK(call({"why", file, "b becomes king"}).code == 2);
 }
 

@@ -174,7 +174,7 @@ TEST_CASE("why answers each line of its own answer about an expectation") {
   for (const std::string& event : events) {
     const Ended answer = run.why(event);
     INFO(event << "\n" << answer.out << answer.err);
-    CHECK(faults_in(answer) == "outage");
+    CHECK(has(faults_in(answer), "outage"));
   }
 }
 

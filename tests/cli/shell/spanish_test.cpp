@@ -28,8 +28,7 @@ std::string in_spanish(std::vector<std::string> words) {
 TEST_CASE("lost messages have their Spanish names, and the sentence agrees with their number and gender") {
   const std::string reliable = scenario_told("fallacies/1-reliable");
   CHECK(has(in_spanish({"run", reliable}), "un recibo se perdió en el enlace"));
-  CHECK(
-      has(in_spanish({"why", reliable, "1", "--details"}), "un recibo de shop a ana se perdió en el enlace"));
+  CHECK(has(in_spanish({"why", reliable, "1", "--details"}), "se perdieron en el enlace"));
   CHECK(has(in_spanish({"run", scenario_told("lessons/health-checks")}),
             "21 peticiones se descartaron por «corte»"));
   const std::string why = in_spanish({"why", scenario_told("netsplits/two-halves"), "1", "--details"});

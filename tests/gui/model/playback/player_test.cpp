@@ -308,7 +308,7 @@ TEST_CASE("what failed as it was meant to is told as such, with what was read") 
   explainer.play();
   const ShownExplanation why = explain_verdict(explainer, run, 0);
   REQUIRE_FALSE(why.lines.empty());
-  CHECK(why.lines.at(1).text.en.find("ana.lost is 33") != std::string::npos);
+  CHECK(why.lines.at(2).text.en.find("ana.lost is 33") != std::string::npos);
 
   const auto missed = std::find_if(why.lines.begin(), why.lines.end(), [](const ExplanationLine& line) {
     return line.text.en.find("lost on the link") != std::string::npos;

@@ -279,7 +279,7 @@ TEST_CASE("Why? plays its steps, and shows the remedy's run beside this one", "[
   browser().open(page.url() + "#t=20&lang=en");
   browser().click("#why");
   REQUIRE(comes_to_show("#remedy-says", "With register-client.retries = 12: "));
-  CHECK(shown_text("#why-answer").find("Tested without «cut»: no request fails.") != std::string::npos);
+  CHECK(shown_text("#why-answer").find("Tested: without «cut», no request fails.") != std::string::npos);
   settle();
   CHECK(playhead() == 5'000'000);
   browser().script(R"js(
