@@ -74,8 +74,8 @@ constexpr Text kMeanLoad{
 constexpr Text kUsedBy{"The time of the bottleneck goes to {}.",
                        "El tiempo del cuello de botella lo consume {}."};
 constexpr Text kWorkOf{"work that comes from {1} ({0})", "el trabajo que viene de {1} ({0})"};
-constexpr Text kHeldFor{"Whoever holds the bottleneck spends much of that time {0}.",
-                        "Quien ocupa el cuello de botella pasa buena parte de ese tiempo {0}."};
+constexpr Text kHeldFor{"A job at the bottleneck spends much of that time {0}.",
+                        "El trabajo que ocupa el cuello de botella pasa buena parte de ese tiempo {0}."};
 constexpr Text kRetries{"Retries are {} of the work at the bottleneck.",
                         "Los reintentos son el {} del trabajo del cuello de botella."};
 constexpr Text kGapInHandler{"Gap: {0} does not record what became of the work in {1}.",

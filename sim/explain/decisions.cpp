@@ -42,7 +42,7 @@ struct Candidate {
   /// The line with the greatest weight is quoted.
   int weight = 0;
   /// The sentence without its reason. It decides whether other lines of its kind say the same.
-  std::string sentence{};
+  std::string sentence{};  // NOLINT(readability-redundant-member-init): initializers may omit it.
   std::size_t repetitions = 0;
   bool repeats_exactly = true;
 };
@@ -303,7 +303,7 @@ class DecisionList {
   }
 
   struct Place {
-    SimTime time{};
+    SimTime time;
     std::size_t order = 0, event = 0;
     friend auto operator<=>(const Place&, const Place&) = default;
   };

@@ -22,8 +22,7 @@ constexpr Text kShortSteps{"in shorter steps", "en pasos más cortos"}, kValueIs
 }  // namespace
 
 DurationStudy::DurationStudy(const WatchedRun& run, ExpectationIndex expectation, std::uint64_t most_events)
-    : run_(run),
-      blueprint_(run.simulation().blueprint()),
+    : blueprint_(run.simulation().blueprint()),
       expectation_(expectation.value),
       time_(causes::divide_time(run.simulation(), run.story(), expectation_)) {
   // These runs keep a story, so they get a small share of the events.

@@ -44,7 +44,6 @@ class DurationStudy {
   UserText settings_of(std::size_t part) const;
   UserText text_of(std::size_t part) const;
 
-  const WatchedRun& run_;
   const Blueprint& blueprint_;
   std::size_t expectation_;
   std::optional<causes::DividedTime> time_;

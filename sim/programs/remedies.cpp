@@ -26,7 +26,7 @@ constexpr Text kBadSettings{
 
 /// Returns the value as --set takes it.
 std::string remedy_value(const FieldInfo& field, const Line& value) {
-  const std::string text = value.is_string() ? value.get<std::string>() : value.dump();
+  std::string text = value.is_string() ? value.get<std::string>() : value.dump();
   if (field.type == FieldType::flag && value.is_boolean()) return text;
   if (field.is_text && value.is_string() && !text.empty() && text.find(',') == std::string::npos) return text;
   const auto number =
@@ -64,10 +64,11 @@ Schema parameter_schema(const Line& declared) {
 }
 
 std::string read_settings(const std::string& name, const Line& mark, const Schema& params) {
-  if (!mark.contains("settings") || mark.at("settings").is_null() || mark.at("settings") == "") return {};
+  if (!mark.contains("settings") || mark.at("settings").is_null()) return {};
   const Line& settings = mark.at("settings");
   if (!settings.is_string()) reject(kBadSettings, name, excerpt(settings.dump()));
   auto names = settings.get<std::string>();
+  if (names.empty()) return names;
   for (const std::string_view one : split_at_commas(names))
     if (std::ranges::count(params.fields, one, &FieldInfo::name) == 0)
       reject(kBadSettings, name, "\"" + excerpt(one) + "\"");

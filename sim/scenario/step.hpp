@@ -24,10 +24,10 @@ namespace netsplit {
 
 /// Which directed pairs of nodes: `a..b | c..e`, `a -> b`, `a - c`.
 struct Pairs {
-  enum class Kind {
-    sides,    // any two sides, both ways
-    one_way,  // from sides[0] to sides[1]
-    between,  // sides[0] and sides[1], both ways
+  enum class Kind {  // NOLINT(performance-enum-size): it was released as an int.
+    sides,           // any two sides, both ways
+    one_way,         // from sides[0] to sides[1]
+    between,         // sides[0] and sides[1], both ways
   };
   Kind kind = Kind::sides;
   std::vector<NodeSelection> sides;
@@ -36,7 +36,7 @@ struct Pairs {
 
 /// When a step acts. `at` may be drawn by the seed; `after` waits for a fault, a fault's end or a mark.
 struct Moment {
-  enum class Kind { at, after_fault, after_fault_end, after_mark };
+  enum class Kind { at, after_fault, after_fault_end, after_mark };  // NOLINT(performance-enum-size)
   Kind kind = Kind::at;
   Law at = Constant{Duration{0}};
   FaultId fault = kNoFault;
