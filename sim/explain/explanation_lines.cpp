@@ -48,20 +48,15 @@ constexpr Text kWhyFaultDelayed{"{0} was active {1}, and delayed {2} {2:message|
                                 "{0} actuó {1}, y retrasó {2} {2:mensaje|mensajes}."};
 constexpr Text kWhyFaultActed{"{0} acted on {2} {1}.", "{0} actuó sobre {2} {1}."};
 constexpr Text kWhyFaultCaused{"What it caused on {}:", "Lo que provocó en {}:"};
-constexpr Text kWhyFaultName{"«{}»", "«{}»"};
-constexpr Text kWhyRemark{"({})", "({})"};
-
+constexpr Text kWhyFaultName{"«{}»", "«{}»"}, kWhyRemark{"({})", "({})"};
 constexpr Text kAgainAt{
     "This happened again at {}. To ask about one of these, write its time before the sentence.",
     "Esto volvió a pasar a los {}. Para preguntar por una de esas veces, escriba su tiempo delante "
     "de la frase."};
-
 constexpr Text kTheOther{"The other node:", "El otro nodo:"};
 constexpr Text kMoreOfIt{"… and {} more", "… y {} más"};
 
-constexpr std::size_t kMostConsequences = 12;
-constexpr std::size_t kMostDraws = 20;
-constexpr std::size_t kMostTimes = 8;
+constexpr std::size_t kMostConsequences = 12, kMostDraws = 20, kMostTimes = 8;
 
 using TimedLine = causes::Analysis::Event;
 using PartKind = ExplanationLine::Kind;
@@ -82,13 +77,9 @@ void add_events(Explanation& answer, const std::vector<TimedLine>& lines, const 
   }
 }
 
-/// Begins a paragraph at that position, if there are lines before and at it.
-void begin_paragraph(Explanation& answer, std::size_t position) {
-  if (position != 0 && position < answer.lines.size()) answer.lines[position].begins_paragraph = true;
-}
-
-/// Leaves the lines from that position on to --details.
+/// Leaves the lines from that position on to --details, as one paragraph.
 void make_minor(Explanation& answer, std::size_t position) {
+  if (position != 0 && position < answer.lines.size()) answer.lines[position].begins_paragraph = true;
   for (; position < answer.lines.size(); ++position) answer.lines[position].is_minor = true;
 }
 
@@ -107,7 +98,6 @@ void add_minor_chain(Explanation& answer, const WhyChain& chain, const Story& st
                      const Blueprint& blueprint) {
   const std::size_t first = answer.lines.size();
   add_chain(answer, chain, story, blueprint);
-  begin_paragraph(answer, first);
   make_minor(answer, first);
 }
 
@@ -185,7 +175,6 @@ void add_groups(Explanation& answer) {
     if (i == 0 && group.parts.size() > 1) add_parts(answer, group);
   }
   if (!analysis.rest.empty()) answer.lines.push_back({PartKind::text, analysis.rest});
-  begin_paragraph(answer, first);
   make_minor(answer, first);
 }
 
@@ -222,7 +211,6 @@ UserText listed_nodes(const NodeSet& nodes, const Blueprint& blueprint) {
 
 /// One sentence about the direct effect of a fault that began.
 UserText direct_effect(const UserText& title, const Receipt& receipt, const Simulation& simulation) {
-  const Blueprint& blueprint = simulation.blueprint();
   const UserText span = span_text(receipt.first_begin, receipt.last_end);
   const auto count = [](std::uint64_t n) { return count_text(static_cast<std::int64_t>(n)); };
   const std::uint64_t delayed = receipt.held + receipt.delayed;
@@ -231,7 +219,8 @@ UserText direct_effect(const UserText& title, const Receipt& receipt, const Simu
                   "", {".", "."});
   if (receipt.overheard + receipt.tampered != 0)
     return say(kWhyFaultIntruded, title, span, count(receipt.overheard), count(receipt.tampered));
-  if (!receipt.nodes.empty()) return say(kWhyFaultActed, title, span, listed_nodes(receipt.nodes, blueprint));
+  if (!receipt.nodes.empty())
+    return say(kWhyFaultActed, title, span, listed_nodes(receipt.nodes, simulation.blueprint()));
   if (receipt.reset + receipt.refused != 0)
     return say(kWhyFaultReset, title, span, count(receipt.reset), count(receipt.refused),
                count(receipt.taken));

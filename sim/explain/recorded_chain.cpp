@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/causes/silence_text.hpp"
+#include "sim/causes/state_paths.hpp"
 #include "sim/causes/wanted_states.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/story/cause_graph.hpp"
@@ -49,26 +50,35 @@ FaultId fault_of_delay(const SentMessage& message, const Story& story, const Blu
     };
     if (sides && is_named(message.from) && is_named(message.to)) fault = step.id;
   }
-  const bool is_late =
-      fault != kNoFault && message.ended - message.sent > kFarLonger * shortest_transit(message, story);
-  return is_late ? fault : kNoFault;
+  if (fault == kNoFault) return fault;
+  return message.ended - message.sent > kFarLonger * shortest_transit(message, story) ? fault : kNoFault;
 }
 
 /// The event with which the node got the state that it has at that time. Nothing if it lacks the state.
 std::optional<Turn> beginning_of_state(NodeId node, const std::string& state, SimTime time,
-                                       const Story& story, const Blueprint& blueprint) {
+                                       const Claim& claim, const Simulation& simulation, const Story& story) {
   const auto is_it = [&](FieldRef field) {
-    const ObservationInfo* const info = blueprint.expectations->vocabulary->observation(field);
+    const ObservationInfo* const info = simulation.judge().plan().vocabulary->observation(field);
     return info != nullptr && info->name == state && info->type == ValueType::flag;
   };
   std::optional<Turn> turn;
   const auto note = [&](bool has_it, SimTime at, EventId event) {
     if (at <= time) turn = has_it ? std::optional(Turn{at, event, node}) : std::nullopt;
   };
-  if (story.lanes().watches() && is_it(story.lanes().flag(blueprint.group_of[node.index()]).field)) {
+  if (story.lanes().watches() &&
+      is_it(story.lanes().flag(simulation.blueprint().group_of[node.index()]).field)) {
     for (const LaneLog::Change& change : story.lanes().changes(node))
       note(change.to == LaneState::on, change.at, change.event);
   } else if (story.graph() != nullptr) {
+    // The graph lacks the changes at the start, so go back from the state at the end of the run.
+    bool had_it = false;
+    causes::for_each_field(claim, [&](FieldRef field, NodeRange nodes) {
+      if (is_it(field) && contains(nodes_of({nodes}), node) && simulation.nodes().is_up(node))
+        had_it = story.graph()->changes_until == kForever && simulation.read(node, field).number != 0;
+    });
+    for (auto change = story.graph()->changes.rbegin(); change != story.graph()->changes.rend(); ++change)
+      if (change->node == node && is_it(change->field)) had_it = !change->is_set;
+    note(had_it, kStart, kNoEvent);
     for (const causes::StateChange& change : story.graph()->changes)
       if (change.node == node && is_it(change.field)) note(change.is_set, change.time, change.event);
   }
@@ -186,14 +196,18 @@ void RecordedChain::add_waiting_connections(SimTime until) {
 void RecordedChain::add_holders(std::size_t expectation) {
   constexpr std::size_t kMostHolders = 4;
   const causes::WantedStates wanted = causes::wanted_states(simulation_, story_, expectation);
+  const Expectations& plan = simulation_.judge().plan();
+  const Claim& claim = plan.watches[plan.expectations[expectation].watch].claim;
   const SimTime time = wanted.is_broken ? wanted.until : wanted.from;
   for (const causes::WantedState& state : wanted.all) {
     if (state.change != causes::WantedState::Change::less) continue;
     std::vector<Turn> turns;
     for (const NodeId node : wanted.nodes_of_state(state.name))
-      if (const auto turn = beginning_of_state(node, state.name, time, story_, blueprint_))
+      if (const auto turn = beginning_of_state(node, state.name, time, claim, simulation_, story_))
         turns.push_back(*turn);
-    if (turns.size() < 2 || turns.size() > kMostHolders) continue;
+    // A holder that broke the claim may have lost the state at once. Its chain is the main one.
+    const bool has_rival = wanted.is_broken && wanted.nodes_of_state(state.name).size() > 1;
+    if (turns.size() < (has_rival ? 1 : 2) || turns.size() > kMostHolders) continue;
     for (const Turn& turn : turns) {
       add(why_turn(simulation_, story_, turn));
       if (turn.time != kStart) add_longest_delay(turn.node, turn.time);

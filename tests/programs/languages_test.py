@@ -155,7 +155,7 @@ VALUE = [Box(Pair(1, {2}), Role.B), {Role.A: Bits.X | Bits.Y}]
         )
         self.assertNotIn("warning", found)
         why = self.netsplit("why", "found.json", "one-leader", self.flag("leader"))
-        self.assertRegex(why, "suspects node a.*last events.*node a takes the lead")
+        self.assertRegex(why, "node a has the role .leading. from the start.*suspects node a.*node b takes the lead")
 
     def test_the_strategy_of_the_manual_joins_the_matrix(self):
         page = (ROOT / "docs/extending/programs.md").read_text("utf-8")

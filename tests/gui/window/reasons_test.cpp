@@ -139,10 +139,9 @@ TEST_CASE("the scenario's note comes before the mechanism") {
   REQUIRE(w.settle());
   const std::vector<ExplanationLine>& lines = w.desk.explanation().lines;
   REQUIRE(lines.size() > 5);
-  CHECK(lines[2].text.en.find("The scenario's note: A server that fails at once") == 0);
-  CHECK_THAT(lines[3].text.en,
-             Catch::StartsWith("Reason: ") && Catch::Contains("is set to answer with errors"));
-  CHECK(lines[4].text.en.find("misconfigured") != std::string::npos);
+  CHECK_THAT(lines[3].text.en, Catch::StartsWith("The scenario's note: A server that fails at once"));
+  CHECK_THAT(lines[4].text.en, Catch::StartsWith("Tested: without «misconfigured»"));
+  CHECK_THAT(w.desk.explanation().sentence.en, Catch::Contains("is set to answer with errors"));
 }
 
 TEST_CASE(
@@ -173,7 +172,9 @@ TEST_CASE(
   CHECK(answers.front().contains(QStringLiteral("Repeating the run")));
   CHECK_FALSE(answers.front().contains(QStringLiteral("Tested: without «line»,")));
   CHECK_FALSE(answers.back().contains(QStringLiteral("Repeating the run")));
-  CHECK_FALSE(answers.back().contains(QStringLiteral("gc")));
+  for (const ExplanationLine& line : desk.explanation().lines)
+    if (line.is_highlighted || line.kind == ExplanationLine::Kind::finding)
+      CHECK_THAT(line.text.en, !Catch::Contains("gc"));
   CHECK(answers.back().contains(QStringLiteral("Tested: without «line»,")));
 
   // Who leaves it hears no more of it.

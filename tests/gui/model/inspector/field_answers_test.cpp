@@ -28,8 +28,8 @@ struct Answer {
 
 constexpr Answer kAnswers[] = {
     {"another-half-each-time", 1, "dropped by «nemesis»", "se descartaron por «némesis»",
-     "Tested: without «nemesis», the expectation fails.",
-     "Comprobado: sin «némesis», la expectativa no se cumple."},
+     "Tested: without «nemesis», the expectation fails: count(suspect) is 0.",
+     "Comprobado: sin «némesis», la expectativa no se cumple: count(suspect) vale 0."},
     {"broken-replication", 1, "the confirmation of replicas (1 needed, 0 connected)",
      "(necesarias: 1; conectadas: 0)", "Tested: without «line between both»,",
      "Comprobado: sin «línea entre ambos»,"},
@@ -74,7 +74,7 @@ constexpr Answer kAnswers[] = {
     {"restart-in-order", 2, "b leaves the cluster", "«b» deja el clúster",
      "Tested: if any one of the command at 30 s and the command at 100 s is left out,",
      "la orden a los 30 s"},
-    {"retry-storm", 1, "Retries take 70", "Los reintentos ocupan el 70", "Tested: without «slow database»,",
+    {"retry-storm", 1, "Retries are 70", "Los reintentos son el 70", "Tested: without «slow database»,",
      "Comprobado: sin «base de datos lenta»,"},
     {"two-layers-retry", 1, "is set to answer with errors", "está configurado para responder con errores", "",
      ""},
@@ -112,8 +112,9 @@ TEST_CASE("the window tells each operator why, in both languages", "[slow]") {
     CHECK(has(en, wanted.otherwise_en));
     CHECK(has(es, wanted.otherwise_es));
     // Who goes because it was told that it had been removed does not go because of whom it suspects itself.
-    if (has(en, "another node has removed it")) CHECK_FALSE(has(en, "h suspects"));
     for (const ExplanationLine& line : why.lines) {
+      if (line.is_highlighted && has(en, "another node has removed it"))
+        CHECK_FALSE(has(plain_names(line.text.en), "h suspects"));
       CHECK_FALSE(line.text.en.empty());
       CHECK_FALSE(line.text.es.empty());
     }
