@@ -86,7 +86,7 @@ TEST_CASE("reasons of failed expectations name exactly the faults that they need
   // The events of these reasons do not reach a fault that they need; docs/reference/report.md lists
   // the kinds. The runs without each fault, which `why` prints first, do name it.
   std::set<std::string> known = {"busy-processor 2", "last-orders 1", "marketplace 2",
-                                 "one-mistake-before-a-cut 1", "shop 1"};
+                                 "one-mistake-before-a-cut 1"};
   // A changed setting enters the answer only after the run without it.
   known.insert("cookie 5");
   // The refusal names the dead EPMD, and not the step that started the node that is refused.
