@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 #include <string>
-#include <tuple>
 #include <utility>
 
+#include "sim/base/invariant.hpp"
 #include "sim/causes/mark_reason.hpp"
 #include "sim/causes/silence_text.hpp"
 #include "sim/node/withheld.hpp"
@@ -299,6 +299,8 @@ class DecisionList {
       (std::ranges::count(ranked, &one) != 0 ? decisions.listed : decisions.rest)
           .push_back(std::move(one.step));
     }
+    INVARIANT(decisions.listed.size() <= kMostAnswerSteps, "an answer lists few lines");
+    INVARIANT(quoted == nullptr || quoted == ranked.front(), "the quoted line is listed");
     return decisions;
   }
 

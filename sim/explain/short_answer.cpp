@@ -124,8 +124,7 @@ void put_answer_first(Explanation& answer, const AnswerParts& parts, const Simul
   std::vector<ExplanationLine> lines;
   lines.reserve(parts.findings.size());
   for (const UserText& finding : parts.findings) lines.push_back({AnswerKind::finding, finding});
-  for (ExplanationLine& line : lines_of(decisions, story, simulation.blueprint()))
-    lines.push_back(std::move(line));
+  std::ranges::move(lines_of(decisions, story, simulation.blueprint()), std::back_inserter(lines));
   answer.steps = std::move(decisions.listed);
   answer.quoted_step = decisions.quoted;
   if (decisions.quoted) answer.sentence = answer.steps[*decisions.quoted].says;
