@@ -53,6 +53,9 @@ constexpr KeyInfo kCatalogueKeys[] = {{"about", {}, {}},
                                        true}};
 constexpr KeyInfo kFaultKeys[] = {
     {"title", {}, {}},
+    {"title-at-primary", {}, {}},
+    {"title-at-replica", {}, {}},
+    {"title-at-arbiter", {}, {}},
     {"kind",
      {},
      {"crash, pause, network, rollout or restart", "crash, pause, network, rollout o restart"},
@@ -63,6 +66,7 @@ constexpr KeyInfo kFaultKeys[] = {
     {"cuts-off", {}, {}},
     {"must-survive", {}, {}},
     {"only-shown", {}, {}},
+    {"only-risk", {}, {}},
     {"needs", {}, {}},
     {"least-members", {}, {}},
     {"draws", {}, {}},
@@ -117,7 +121,7 @@ void check_step(Reading& reading, const Spot& step, bool is_first, const Subject
   for (const JsonMember& member : step->members()) {
     const Spot spot(step, member);
     const bool is_wait = member.key == "delay" && step->find("degrade") == nullptr;
-    if (member.key == "at" || member.key == "after" || member.key == "name" || (is_wait && is_first))
+    if (member.key == "at" || member.key == "name" || ((is_wait || member.key == "after") && is_first))
       reading.error_at_key(spot, say(kOwnStart, shown(member.key)), say(kOwnStartHint));
     else if (std::ranges::count(kRangeKeys, member.key) > 0) check_times(reading, spot);
     else if (std::ranges::count(keys, member.key) == 0 && !has_action)
@@ -145,6 +149,9 @@ CatalogueEntry read_entry(Reading& reading, const Spot& spot, const Subject& sub
   if (const auto title = object.find("title")) fault.title = reading.read_user_text(*title);
   if (fault.title.en.empty()) fault.title.en = fault.title.es.empty() ? fault.name : fault.title.es;
   if (fault.title.es.empty()) fault.title.es = fault.title.en;
+  for (std::size_t p = 0; p < std::size(kPlaces); ++p)
+    if (const auto title = object.find(placed_title_key(p)))
+      fault.placed_titles[p] = reading.read_user_text(*title);
   fault.kind = static_cast<FaultKind>(word("kind", kFaultKinds));
   fault.cuts_off =
       fault.kind == FaultKind::pause ? CutOff::hit : static_cast<CutOff>(word("cuts-off", kCutOffs));
@@ -162,6 +169,11 @@ CatalogueEntry read_entry(Reading& reading, const Spot& spot, const Subject& sub
   fault.is_aside = fault.kind == FaultKind::restart && object.find("discovery");
   if (const auto shown = object.find("only-shown"); shown && reading.read_flag(*shown).value_or(false)) {
     fault.is_aside = true;
+    fault.must_survive = false;
+    fault.per_year = 0;
+  }
+  if (const auto risk = object.find("only-risk"); risk && reading.read_flag(*risk).value_or(false)) {
+    fault.is_only_risk = true;
     fault.must_survive = false;
     fault.per_year = 0;
   }

@@ -26,43 +26,58 @@ constexpr Text kOutlastsFailover{"{1}, the outage lasts up to {0}, which is long
                        "La parada dura hasta una reparación en {0} {0:fallo|fallos} ({1})."},
     kLongestThatEnds{"The longest outage that ends by itself lasts {} {}.",
                      "La parada más larga que termina por sí sola dura {} {}."};
-constexpr Text kHasMargin{"The limits of pauses and cuts have a margin.",
-                          "Los límites de las pausas y de los cortes llevan un margen."};
-constexpr Text kWriteAgainstBest{"a write takes {}, and {} with the fastest tested settings",
-                                 "una escritura tarda {}, y {} con los ajustes probados más rápidos"};
+constexpr Text kHasMargin{"The outages, and the limits of pauses and cuts, have a margin.",
+                          "Las paradas y los límites de las pausas y de los cortes llevan un margen."};
+constexpr Text kCommitWaits{
+    "Each commit waits for a replica: one more round trip, and one more write to a disk.",
+    "Cada confirmación espera a una réplica: un viaje de ida y vuelta más, y otra escritura en disco."};
+/// By Place, for a fault without a title for that place.
+constexpr Text kAtPlace[] = {{"{} (at the primary)", "{} (en el primario)"},
+                             {"{} (at a replica)", "{} (en una réplica)"},
+                             {"{} (away from the servers)", "{} (fuera de los servidores)"}};
+constexpr Text kAtMember[] = {{"{} (it hits the oldest member)", "{} (afecta al miembro más antiguo)"},
+                              {"{} (it spares the oldest member)", "{} (no afecta al miembro más antiguo)"}};
 constexpr Text kLosesAside{
-    "The verdict leaves out one rare case: confirmed writes can be lost {}.",
-    "El veredicto deja fuera un caso poco frecuente: pueden perderse escrituras confirmadas {}."};
+    "One rare fault does not count in the verdict: confirmed writes can be lost {}.",
+    "Hay un fallo poco frecuente que no cuenta en el veredicto: pueden perderse escrituras confirmadas {}."};
 constexpr Text kInRolloutOnly{"During a rollout", "Durante un despliegue"};
 constexpr Text kAlsoLoses{"{}, and {} of lost writes", "{}, y {} de escrituras perdidas"},
     kOnlyShown{"Not counted in the verdict: {}", "No cuenta en el veredicto: {}"};
 
 }  // namespace
 
-std::string Wording::condition(FaultIndex fault) const {
-  const Fault& own = advice_.study.faults[fault];
+std::string Wording::title(const Case& one) const {
+  if (one.place == Place::anywhere) return title(one.fault);
+  const auto place = static_cast<std::size_t>(one.place);
+  if (!rules_of(advice_.study).has_primary) return format(language_, kAtMember[place], title(one.fault));
+  const UserText& own = advice_.study.faults[one.fault].placed_titles[place];
+  return own.empty() ? format(language_, kAtPlace[place], title(one.fault)) : printable(own.in(language_));
+}
+
+std::string Wording::condition(const Case& one) const {
+  const Fault& own = advice_.study.faults[one.fault];
+  if (!own.is_clause) return format(language_, kInNamedFault, title(one));
   const bool assumes_pods = own.needs == Needs::kubernetes && advice_.study.restarts.is_workload_assumed;
-  return format(language_,
-                !own.is_clause ? kInNamedFault
-                : assumes_pods ? kIfKubernetes
-                               : kIfFault,
-                title(fault));
+  return format(language_, assumes_pods ? kIfKubernetes : kIfFault, title(one));
 }
 
 std::string Wording::consequence(const Cell& cell) const {
   Outcome worst = cell.worst.value();
   const bool is_certain = cell.like_worst == cell.runs && worst.has_two_writers == cell.has_two_writers;
   worst.has_two_writers = cell.has_two_writers;
-  return subject_of(advice_.study.system).consequence(worst, is_certain).in(language_);
+  return subject_of(advice_.study.system).consequence(worst, is_certain, advice_.study).in(language_);
 }
 
 std::pair<std::string, std::string> Wording::risk_parts(RowIndex row, FaultIndex fault) const {
+  const Study& study = advice_.study;
   const Assessment& own = advice_.rows[row];
-  const Cell& cell = own.cells[fault];
-  if (advice_.study.faults[fault].kind != FaultKind::pause || !cell.has_split_brain() || !own.pause_doubling)
-    return {condition(fault), consequence(cell)};
-  return {format(language_, kIfPauseOver, safe_limit(own)),
-          subject_of(advice_.study.system).consequence(*cell.worst, false).in(language_)};
+  Cell cell = own.cells[fault];
+  if (study.faults[fault].kind == FaultKind::pause && cell.has_split_brain() && own.pause_doubling)
+    return {format(language_, kIfPauseOver, safe_limit(own)),
+            subject_of(study.system).consequence(*cell.worst, false, study).in(language_)};
+  const Case one = worst_case(own, fault, study);
+  cell.runs = result_of(own, one, study).value().runs;
+  return {condition(one), consequence(cell)};
 }
 
 std::string Wording::risk(RowIndex row, FaultIndex fault) const {
@@ -75,7 +90,8 @@ std::string Wording::shown_by(const Evidence& evidence) const {
       advice_.study.faults[evidence.fault].kind == FaultKind::pause && evidence.outcome.lasted;
   return (is_pause ? format(language_, kIfPauseOf, at_most(evidence.outcome.lasted))
                    : condition(evidence.fault)) +
-         ", " + subject_of(advice_.study.system).consequence(evidence.outcome, false).in(language_);
+         ", " +
+         subject_of(advice_.study.system).consequence(evidence.outcome, false, advice_.study).in(language_);
 }
 
 std::string Wording::some_of(std::vector<std::string> titles) const {
@@ -93,8 +109,8 @@ std::string Wording::split_brains(RowIndex row, const std::vector<FaultIndex>& n
   const auto add = [&](SplitKind kind, const std::string& text) {
     titles[static_cast<std::size_t>(kind)].push_back(text);
   };
-  for (const UserText& cuts : advice_.hunted)
-    if (row == kOwnRow) add(SplitKind::lasting, cuts.in(language_));
+  for (const HuntedCuts& cuts : advice_.hunted)
+    if (cuts.row == row) add(SplitKind::lasting, cuts.title.in(language_));
   for (const Risk& risk : risks_of(advice_, row)) {
     if (!concerns(advice_.study.faults[risk.fault], own, advice_.study)) continue;
     const Cell& cell = own.cells[risk.fault];
@@ -131,46 +147,55 @@ std::pair<Limit, Limit> Wording::limits(RowIndex row) const {
   return {pause, measured(own.limits.cut)};
 }
 
+std::string Wording::loss_aside(RowIndex row) const {
+  const Assessment& own = advice_.rows[row];
+  for (const FaultIndex f : own.cells.ids())
+    if (advice_.study.faults[f].is_aside && own.cells[f].worst && own.cells[f].worst->lost)
+      return format(language_, kLosesAside, condition(f));
+  return "";
+}
+
 std::string Wording::lost_writes(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   const Terms& terms = terms_of(advice_.study);
   if (own.lost || terms.loses_none.empty()) return format(language_, terms.loses, at_most(own.lost));
-  for (const FaultIndex f : own.cells.ids())
-    if (advice_.study.faults[f].is_aside && own.cells[f].worst && own.cells[f].worst->lost)
-      return format(language_, kLosesAside, condition(f));
-  return format(language_, terms.loses_none);
+  const std::string aside = loss_aside(row);
+  return aside.empty() ? format(language_, terms.loses_none) : aside;
 }
 
-std::string Wording::main_times(RowIndex row, std::optional<RowIndex> before) const {
+std::vector<std::string> Wording::limit_clauses(RowIndex row) const {
+  const Assessment& own = advice_.rows[row];
+  if (own.candidate.availability == Availability::needs_operator) return {};
+  const Terms& terms = terms_of(advice_.study);
+  std::vector<std::string> clauses;
+  const auto add = [&](const Text& keeps, const Limit& limit) {
+    if (limit.stated == 0) return;
+    const std::string kept = format(language_, keeps, at_least(limit.stated));
+    clauses.push_back(limit.outage > 0 ? format(language_, terms.interrupts, kept, promised(limit.outage))
+                                       : kept);
+  };
+  const auto [pause, cut] = limits(row);
+  add(terms.keeps_in_pause, pause);
+  add(terms.keeps_in_cut, cut);
+  if (!own.candidate.caveat.empty())
+    clauses.push_back(fmt::format("{}, {}",
+                                  advice_.study.names.noted(say(kInRolloutOnly), Field::surge).in(language_),
+                                  own.candidate.caveat.in(language_)));
+  return clauses;
+}
+
+std::string Wording::main_times(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   if (own.candidate.availability == Availability::needs_operator) return "";
-  const Terms& terms = terms_of(advice_.study);
-  std::vector<std::string> clauses{failover_clause(row, before)};
-  // Without earlier settings, a write is compared with the fastest one.
-  const Assessment& faster = before
-                                 ? advice_.rows[*before]
-                                 : *std::ranges::min_element(advice_.rows, {}, [](const Assessment& other) {
-                                     return std::pair(!other.latency, other.latency);
-                                   });
-  if (own.writes_slower_than(faster))
-    clauses.push_back(before ? write_clause(own, faster)
-                             : format(language_, kWriteAgainstBest, latency(own), latency(faster)));
-  std::vector<std::string> sentences{as_sentences(clauses)};
+  std::vector<std::string> sentences{as_sentences({failover_clause(row)})};
+  if (subject_of(advice_.study.system).waits_for_replica(own.candidate))
+    sentences.push_back(format(language_, kCommitWaits));
   if (const auto& longest = own.longest_outage;
       longest && !rules_of(advice_.study).has_endless_faults &&
-      longest->outcome.outage > own.failover.value_or(0) + kLeastDelay)
+      is_clearly_longer(longest->outcome.outage, own.failover.value_or(0)))
     sentences.push_back(as_sentences({format(language_, own.failover ? kOutlastsFailover : kOutageLasts,
-                                             at_most(longest->outcome.outage), condition(longest->fault))}));
-  if (const auto [pause, cut] = limits(row); pause.stated > 0 || cut.stated > 0)
-    sentences.push_back(format(language_,
-                               cut.stated == 0    ? terms.keeps_in_pause
-                               : pause.stated > 0 ? terms.keeps_in_both
-                                                  : terms.keeps_in_cut,
-                               at_least(pause.stated), at_least(cut.stated)));
-  if (!own.candidate.caveat.empty())
-    sentences.push_back(
-        fmt::format("{}, {}.", advice_.study.names.noted(say(kInRolloutOnly), Field::surge).in(language_),
-                    own.candidate.caveat.in(language_)));
+                                             promised(longest->outcome.outage), condition(longest->fault))}));
+  sentences.push_back(as_sentences(limit_clauses(row)));
   return as_paragraph(sentences);
 }
 
@@ -178,10 +203,7 @@ std::string Wording::further_times(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   if (own.candidate.availability == Availability::needs_operator) return "";
   std::vector<std::string> endless, sentences;
-  const auto [pause, cut] = limits(row);
-  if (const double outage = std::max(pause.outage, cut.outage); outage > 0)
-    sentences.push_back(format(language_, terms_of(advice_.study).interrupts, at_most(outage)));
-  if (pause.stated > 0 || cut.stated > 0) sentences.push_back(format(language_, kHasMargin));
+  if (rules_of(advice_.study).has_resolver) sentences.push_back(format(language_, kHasMargin));
   for (const FaultIndex f : own.cells.ids())
     if (own.cells[f].awaits_repair && concerns(advice_.study.faults[f], own, advice_.study))
       endless.push_back(title(f));
@@ -189,7 +211,7 @@ std::string Wording::further_times(RowIndex row) const {
     sentences.push_back(format(language_, kOutageUntilRepair, endless.size(), some_of(endless)));
   if (const auto& longest = own.longest_outage; longest && rules_of(advice_.study).has_endless_faults)
     sentences.push_back(
-        format(language_, kLongestThatEnds, at_most(longest->outcome.outage), condition(longest->fault)));
+        format(language_, kLongestThatEnds, promised(longest->outcome.outage), condition(longest->fault)));
   return as_paragraph(sentences);
 }
 

@@ -1,9 +1,16 @@
 #include "sim/clusters/advice/outcomes.hpp"
 
+#include <tuple>
+
 #include "sim/batch/stored_runs.hpp"
 #include "sim/clusters/advice/subject.hpp"
 
 namespace netsplit::advice {
+
+bool is_worse(const Outcome& one, const Outcome& other) {
+  return std::tuple(one.ending, one.lost, other.left, one.outage) >
+         std::tuple(other.ending, other.lost, one.left, other.outage);
+}
 
 std::vector<std::string> measures_of(const Study& study) { return subject_of(study.system).measures(study); }
 

@@ -53,6 +53,9 @@ struct Outcome {
   bool is_near_miss = false;
 };
 
+/// Orders runs by their ending, then by their loss, their lost members and their outage.
+bool is_worse(const Outcome& one, const Outcome& other);
+
 /// The measures that the plan must ask for.
 std::vector<std::string> measures_of(const Study& study);
 

@@ -113,7 +113,10 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
                 {"worst", ending_key(focus.cells[risk.fault].worst->ending, advice)},
                 {"per-year", rounded(risk.per_year)},
                 {"helps", risk.remedy ? Json(label_of(*risk.remedy)) : Json()},
-                {"remedy", remedy_json(advice, risk, words, language)}});
+                {"remedy", remedy_json(advice, risk, words, language)},
+                {"without-remedy", risk.remedy || !advice.is_searched
+                                       ? Json()
+                                       : Json(words.without_remedy(advice.focus, risk.fault))}});
   const std::string conf =
       fmt::format("{}\n", fmt::join(configuration_lines(focus.candidate, advice.study), "\n"));
   return {{"recommended", advice.is_recommended() ? Json(focus.candidate.label) : Json()},

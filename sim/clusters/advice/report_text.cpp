@@ -87,11 +87,12 @@ std::string timeout_table(const Advice& advice, const Wording& words) {
       cells_of(words(kTimeoutHeadings[1], has_several ? "" : terms_of(advice.study).timeout))};
   for (const RowIndex r : same_strategy(advice)) {
     const Assessment& row = advice.rows[r];
-    const std::string survived = Wording::at_least(row.pause_survived);
+    const int stated = words.limits(r).first.stated;
+    const std::string survived = stated > 0 ? Wording::at_least(stated) : "-";
     rows.push_back({joined(row.candidate, &Timeout::second), words.amount(row.minutes_a_year),
-                    Wording::at_most(row.failover),
-                    row.pause_survived && !row.pause_fatal ? words(kOrMore, survived) : survived,
-                    Wording::at_least(row.pause_doubling), words.objection(r)});
+                    words.promised(row.failover),
+                    stated > 0 && !row.pause_fatal ? words(kOrMore, survived) : survived,
+                    row.pause_doubling ? Wording::safe_limit(row) : "-", words.objection(r)});
   }
   return (has_several
               ? words(kTimeoutsOf, printable(focus.strategy), printable(joined(focus, &Timeout::first)))

@@ -7,23 +7,6 @@
 #include "sim/run/replay_line.hpp"
 
 namespace netsplit::advice {
-namespace {
-
-bool ends_worse(const Cell& to, const Cell& from) {
-  constexpr std::size_t kLeastRuns = 20, kLeastPoints = 15;
-  if (!to.worst || !from.worst) return false;
-  if (to.worst->lost && !from.worst->lost && rank_of(to.ending()) == rank_of(from.ending())) return true;
-  if (to.ending() != from.ending())
-    return to.ending() == Ending::unsafe_at_end || rank_of(to.ending()) > rank_of(from.ending());
-  // Smaller differences can come from the seeds.
-  if (to.worst->lost > 2 * from.worst->lost.value_or(0) + 5) return true;
-  if (to.ending() < Ending::degraded ||
-      ((to.varies || from.varies) && std::min(to.runs, from.runs) < kLeastRuns))
-    return false;
-  return 100 * to.like_worst / to.runs >= 100 * from.like_worst / from.runs + kLeastPoints;
-}
-
-}  // namespace
 
 Rank rank_of(Ending ending) {
   if (ending >= Ending::unsafe_for_a_while) return Rank::unsafe;
@@ -78,17 +61,15 @@ bool is_common(const Advice& advice, FaultIndex fault) {
          (!advice.is_review() || is_usual(advice, advice.focus, fault));
 }
 
-std::vector<FaultIndex> worse_faults(const Assessment& from, const Assessment& to, const Study& study) {
-  std::vector<FaultIndex> faults;
-  for (const FaultIndex f : study.faults.ids())
-    if (!study.faults[f].is_aside && concerns(study.faults[f], to, study) &&
-        ends_worse(to.cells[f], from.cells[f]))
-      faults.push_back(f);
-  std::ranges::stable_sort(faults, std::greater{}, [&](FaultIndex f) {
-    return std::tuple(to.cells[f].ending(), study.faults[f].must_survive,
-                      to.cells[f].ending() != from.cells[f].ending());
+NoRemedy why_no_remedy(const Advice& advice, RowIndex row, FaultIndex fault) {
+  const Ending harm = advice.rows[row].cells[fault].ending();
+  std::vector<RowIndex> others = advice.rows.ids();
+  std::erase_if(others, [&](RowIndex r) {
+    return !advice.rows[r].cells[fault].worst || advice.rows[r].cells[fault].ending() == harm;
   });
-  return faults;
+  if (others.empty()) return NoRemedy::all_have_it;
+  return others.size() == 1 && others.front() == present_row(advice) ? NoRemedy::all_changes_have_it
+                                                                     : NoRemedy::none_confirmed;
 }
 
 FurtherRun source_of(const Outcome& outcome, const Advice& advice, const batch::Prepared& prepared) {

@@ -38,9 +38,13 @@ bool concerns(const Fault& fault, const Assessment& row, const Study& study);
 /// settings.
 bool is_common(const Advice& advice, FaultIndex fault);
 
-/// The faults that end worse with `to` than with `from`, the worst first. Their rank is higher, or a harm is
-/// more frequent by 15 points in at least 20 runs.
-std::vector<FaultIndex> worse_faults(const Assessment& from, const Assessment& to, const Study& study);
+/// Why a risk has no remedy. The first two mean that these settings have the same ending in their runs.
+enum class NoRemedy : std::uint8_t {
+  all_have_it,
+  all_changes_have_it,  ///< all but the user's present settings
+  none_confirmed,       ///< some setting ends otherwise, but it has another flaw or too few runs
+};
+NoRemedy why_no_remedy(const Advice& advice, RowIndex row, FaultIndex fault);
 
 /// The scenario and the settings of Outcome::run.
 FurtherRun source_of(const Outcome& outcome, const Advice& advice, const batch::Prepared& prepared);

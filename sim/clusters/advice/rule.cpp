@@ -24,10 +24,6 @@ constexpr double kNearFastest = 1.2;
 /// Occurrences in a year.
 using FaultRates = IdVector<FaultIndex, double>;
 
-bool is_worse(const Outcome& a, const Outcome& b) {
-  return std::tuple(a.ending, a.lost, b.left, a.outage) > std::tuple(b.ending, b.lost, a.left, b.outage);
-}
-
 /// Requires at least one run, and a cell that has its worst run.
 void add_trial(const std::vector<Outcome>& runs, double share, Cell& cell) {
   const auto count = static_cast<double>(runs.size());
@@ -68,7 +64,7 @@ void note_run(const Outcome& run, const Trial& trial, const Study& study, Assess
   cell.has_two_writers = cell.has_two_writers || run.has_two_writers;
   cell.has_near_miss = cell.has_near_miss || run.is_near_miss;
   cell.has_lesser_split = cell.has_lesser_split || run.ending == Ending::unsafe_for_a_while;
-  if (fault.kind == FaultKind::restart || fault.is_aside) return;
+  if (fault.kind == FaultKind::restart || fault.is_aside || fault.is_only_risk) return;
   cell.awaits_repair = cell.awaits_repair || run.awaits_repair;
   if (!run.awaits_repair && run.outage > (row.longest_outage ? row.longest_outage->outcome.outage : 0))
     row.longest_outage = {f, run};
@@ -168,8 +164,19 @@ std::vector<RowIndex> rows_that(const Advice& advice, Is is) {
 
 }  // namespace
 
+int promised_seconds(double measured, const Study& study) {
+  constexpr double kOutageFactor = 1.05, kOutageSlack = 1;
+  if (measured <= 0 || !rules_of(study).has_resolver) return static_cast<int>(std::ceil(measured));
+  double promised = kOutageFactor * measured + kOutageSlack;
+  if (const auto goal = study.goal.find(Demand::failover);
+      goal != study.goal.end() && measured <= in_seconds(goal->second))
+    promised = std::min(promised, in_seconds(goal->second));
+  return static_cast<int>(std::ceil(promised));
+}
+
 Assessment assess(Candidate candidate, const RunsByTrial& runs, const Study& study) {
   Assessment row{std::move(candidate), IdVector<FaultIndex, Cell>(study.faults.size())};
+  row.runs = runs;
   std::vector<Outcome> pauses;
   std::vector<double> latencies;
   for (const TrialIndex t : runs.ids())

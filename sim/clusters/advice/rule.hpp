@@ -50,6 +50,12 @@ inline constexpr double kLimitShare = 0.8;
 /// In whole seconds.
 inline int with_margin(double seconds) { return static_cast<int>(kLimitShare * seconds); }
 
+/// Returns the outage that an answer states for a measured one: 5 % and 1 s more, rounded up. It is at most
+/// a goal for the failover that the runs have met.
+int promised_seconds(double measured, const Study& study);
+
+using RunsByTrial = IdVector<TrialIndex, std::vector<Outcome>>;
+
 /// The duration from which a fault does some harm.
 struct Limit {
   /// In whole seconds. No run with this duration had the harm.
@@ -90,10 +96,9 @@ struct Assessment {
   std::optional<double> lost{}, latency{};
   /// The run with the longest outage that ends by itself.
   std::optional<Evidence> longest_outage{};
+  /// The runs that all of this sums up.
+  RunsByTrial runs{};
 
-  bool writes_slower_than(const Assessment& other) const {
-    return other.latency && latency > 1.25 * *other.latency;
-  }
   bool is_safe() const { return !unsafe && candidate.warning.empty(); }
   bool is_available() const { return candidate.availability == Availability::available; }
   bool passes() const { return is_safe() && !single_point; }
@@ -122,6 +127,13 @@ struct FurtherRun {
   Overrides overrides;
 };
 
+/// Cuts that are not in the catalogue, and that split a cluster with the settings of a row.
+struct HuntedCuts {
+  RowIndex row{};
+  /// A clause.
+  UserText title;
+};
+
 enum class Purpose : std::uint8_t {
   choose,  ///< finds the best of the competing settings
   review,  ///< judges the user's settings, and finds the smallest change that passes the rule
@@ -146,14 +158,12 @@ struct Advice {
   std::uint64_t search_runs = 0, search_events = 0;
   /// The row with the system's defaults. Nothing if they cannot run, and outside of a review.
   std::optional<RowIndex> usual{};
-  /// In a review: the titles of cuts that are not in the catalogue, and that split the user's cluster.
-  std::vector<UserText> hunted{};
+  /// Only in a review. They do not fail the safety step.
+  std::vector<HuntedCuts> hunted{};
 
   bool is_review() const { return purpose == Purpose::review; }
   bool is_recommended() const { return finding == Finding::recommended; }
 };
-
-using RunsByTrial = IdVector<TrialIndex, std::vector<Outcome>>;
 
 /// Sums up the runs of a candidate.
 Assessment assess(Candidate candidate, const RunsByTrial& runs, const Study& study);

@@ -81,6 +81,9 @@ Fault stored_fault(const StoredObject& f) {
   fault.role = f.word("role");
   if (f.has("needs")) fault.needs = f.one_of<Needs>("needs", kNeeds);
   fault.is_clause = f.has("clause") && f.flag("clause");
+  fault.is_only_risk = f.has("only-risk") && f.flag("only-risk");
+  for (std::size_t p = 0; p < std::size(kPlaces); ++p)
+    if (const std::string key = placed_title_key(p); f.has(key)) fault.placed_titles[p] = f.text(key);
   return fault;
 }
 
@@ -102,7 +105,7 @@ Json to_json(const Study& study) {
   const auto ms = [](Duration time) { return time / std::chrono::milliseconds{1}; };
   Json zones = Json::array(), faults = Json::array(), trials = Json::array();
   for (const std::size_t members : study.zones) zones.push({{"members", members}});
-  for (const Fault& f : study.faults)
+  for (const Fault& f : study.faults) {
     faults.push({{"name", f.name},
                  {"title", both_languages(f.title)},
                  {"kind", kFaultKinds[static_cast<std::size_t>(f.kind)]},
@@ -116,7 +119,12 @@ Json to_json(const Study& study) {
                  {"longest-ms", ms(f.longest)},
                  {"role", f.role},
                  {"needs", kNeeds[static_cast<std::size_t>(f.needs)]},
-                 {"clause", f.is_clause}});
+                 {"clause", f.is_clause},
+                 {"only-risk", f.is_only_risk}});
+    for (std::size_t p = 0; p < std::size(kPlaces); ++p)
+      if (!f.placed_titles[p].empty())
+        faults.items().back().add(placed_title_key(p), both_languages(f.placed_titles[p]));
+  }
   for (const Trial& t : study.trials)
     trials.push({{"fault", t.fault.index()},
                  {"step", t.step},

@@ -2,6 +2,7 @@
 // A study describes what the scenarios of a plan stand for: a cluster, its faults and their rates. Plans and
 // results files contain it, so they give the same advice without any other file.
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -50,6 +51,12 @@ struct Restarts {
 enum class Needs : std::uint8_t { nothing, lease, kubernetes };
 inline constexpr std::string_view kNeeds[] = {"nothing", "lease", "kubernetes"};
 
+/// The part of a cluster that a fault hits. Among members, the oldest one counts as the primary.
+enum class Place : std::uint8_t { primary, replica, arbiter, anywhere };
+inline constexpr std::string_view kPlaces[] = {"primary", "replica", "arbiter"};
+/// The key of Fault::placed_titles in a catalogue and in a stored study.
+inline std::string placed_title_key(std::size_t place) { return "title-at-" + std::string(kPlaces[place]); }
+
 struct Fault {
   std::string name;
   UserText title;
@@ -75,6 +82,10 @@ struct Fault {
   Needs needs = Needs::nothing;
   /// The title can follow "if". That holds for the shipped faults. A sentence quotes any other title.
   bool is_clause = false;
+  /// The answer names its harm as a risk, but it decides neither the verdict nor the setting.
+  bool is_only_risk = false;
+  /// By Place: the title for the runs that hit this part. Each may be empty.
+  std::array<UserText, std::size(kPlaces)> placed_titles{};
 };
 
 /// One scenario: a fault at one place, with a part of its range of durations.

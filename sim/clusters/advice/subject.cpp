@@ -13,6 +13,12 @@ std::vector<std::string> Subject::sets_for(const Settings& settings, const Fault
   return parameters(settings).sets("");
 }
 
+UserText Subject::harm(const Outcome& outcome, const Study& study) const { return ending(outcome, study); }
+
+UserText Subject::manager(const Cluster&) const { return {}; }
+
+bool Subject::waits_for_replica(const Candidate&) const { return false; }
+
 std::string Subject::needs(const Advice&, Language) const { return ""; }
 
 config::Parameters Subject::parameters(const Settings& settings) const { return {.values = settings}; }

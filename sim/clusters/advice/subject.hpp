@@ -53,19 +53,21 @@ struct Terms {
   std::span<const Text> ranks;
   /// The gaps are the fault, the nodes that it hits, and the member with the service.
   Text trial;
-  /// A pause {0}, a cut {1}, or both change nothing.
-  Text keeps_in_pause, keeps_in_cut, keeps_in_both;
+  /// Clauses: a pause or a cut of this length changes nothing.
+  Text keeps_in_pause, keeps_in_cut;
   /// Titles of those limits, and what happens beyond them.
   Text pause_kept, cut_kept, beyond_limit;
-  /// What such a pause or cut still costs. The gap is a time.
+  /// Adds what such a pause or cut still costs. The gaps are that clause and a time.
   Text interrupts;
+  /// For the cell of a table: an outage of some time, and one that lasts until a repair.
+  Text outage, endless_outage;
   /// By SplitKind.
   std::span<const Text> split_kinds;
   /// Clauses, by Demand.
   std::span<const Text> missed;
   /// A sentence without its full stop. The gaps are the RepairTimes.
   Text repairs;
-  Text failover, minutes_a_year, untested;
+  Text minutes_a_year, untested;
   /// Clauses that object to a row, by Availability.
   std::span<const Text> unavailable;
   /// The verdict on settings that leave every decision to an operator.
@@ -102,6 +104,8 @@ struct Rules {
   bool has_brief_commands = false;
   /// The nodes are members that join, age and get downed. A study then has strategies, and may have a lease.
   bool has_membership = false;
+  /// One server is the primary. A fault's result then depends on the Place that it hits.
+  bool has_primary = false;
   /// The names of its scenarios begin with the system, as in "erlang#pause", and have no field for it.
   bool names_scenarios = false;
   /// A request with one of these fields is refused with that message.
@@ -178,7 +182,12 @@ class Subject {
   /// "all stop", "3 of 9 left".
   virtual UserText ending(const Outcome& outcome, const Study& study) const = 0;
   /// The same as a clause: "the whole cluster stops". If it is not certain: "the whole cluster can stop".
-  virtual UserText consequence(const Outcome& outcome, bool is_certain) const = 0;
+  virtual UserText consequence(const Outcome& outcome, bool is_certain, const Study& study) const = 0;
+  /// The same as ending(), without the outage. Empty if the outage is the only harm.
+  virtual UserText harm(const Outcome& outcome, const Study& study) const;
+  /// The name of the process that decides on a failover. Empty if the members do that.
+  virtual UserText manager(const Cluster& cluster) const;
+  virtual bool waits_for_replica(const Candidate& candidate) const;
   /// Says what the cluster lacks, if no setting passes.
   virtual std::string needs(const Advice& advice, Language language) const;
   virtual std::vector<UserText> untested(const Advice& advice) const = 0;

@@ -12,11 +12,12 @@ namespace netsplit::advice {
 namespace {
 
 constexpr Text kInRuns{"{} of {} runs", "{} de {} ejecuciones"};
-constexpr Text kWriteTakes{"a write takes {} instead of {}", "una escritura tarda {} en vez de {}"},
-    kInsteadOf{"{} instead of {}", "{} en vez de {}"};
-constexpr Text kLongerOutage{"the outage lasts {} {}", "la parada dura {} {}"},
-    kLongerRestart{"the outage is {} s longer {}", "la parada dura {} s más {}"},
-    kShorterLimit{"only pauses of up to {} are safe", "solo son seguras las pausas de hasta {}"};
+constexpr Text kInsteadOf{"{} instead of {}", "{} en vez de {}"},
+    kRarely{"{}, or {} in {}", "{}, o {} en {}"}, kRareResult{"{}; {} in {}", "{}; {} en {}"},
+    kNoEffect{"no effect", "sin efecto"}, kOnlyFailover{"a failover", "un relevo"};
+constexpr Text kLongerOutage{"the outage lasts {} instead of {} {}", "la parada dura {} en vez de {} {}"},
+    kShorterLimit{"only pauses of up to {} are safe", "solo son seguras las pausas de hasta {}"},
+    kCommitsWait{"each commit waits for a replica", "cada confirmación espera a una réplica"};
 constexpr Text kMoreOften{"{}, which was rarer before", "{}, lo que antes era menos frecuente"},
     kWorseInMore{"{0} more {0:fault ends|faults end} worse",
                  "{0} {0:fallo más acaba|fallos más acaban} peor"},
@@ -35,6 +36,14 @@ constexpr Text kWithSetting{"The best safe setting is {}. With it, {}.",
         "Use that only if no member ever pauses for more than {}. To get its lines and steps, {}.",
         "Úselo solo si ningún miembro se queda en pausa nunca más de {}. Para obtener sus líneas y sus pasos, {}."};
 
+/// The longest failover after the faults that a cluster must survive, without the rare runs.
+std::optional<double> usual_failover(const Assessment& row, const Study& study) {
+  std::optional<double> longest;
+  for (const Comparison& one : compare(row, row, study))
+    if (study.faults[one.of.fault].must_survive) longest = std::max(longest, one.now.usual.failover);
+  return longest;
+}
+
 }  // namespace
 
 std::string Wording::count(const Cell& cell) const {
@@ -43,28 +52,46 @@ std::string Wording::count(const Cell& cell) const {
              : format(language_, kInRuns, cell.like_worst, cell.runs);
 }
 
-std::string Wording::harm(const Cell& cell) const {
-  if (!cell.worst) return "-";
-  return ending(*cell.worst) + (count(cell).empty() ? "" : " (" + count(cell) + ")");
+std::string Wording::result_part(const Outcome& own, const Outcome& other, const std::string& share) const {
+  const Subject& subject = subject_of(advice_.study.system);
+  const bool is_harmless = own.ending < Ending::degraded;
+  const bool times_differ = is_clearly_longer(waiting_time(own), waiting_time(other)) ||
+                            is_clearly_longer(waiting_time(other), waiting_time(own));
+  std::string outage;
+  if (own.awaits_repair) outage = own.has_stopped ? "" : format(language_, subject.terms().endless_outage);
+  else if (waiting_time(own) > 0 && (is_harmless || times_differ || other.awaits_repair))
+    outage = format(language_, subject.terms().outage, promised(waiting_time(own)));
+  // The others' reaction to a crash is the result of a system without a service.
+  const bool only_time_differs = is_harmless && !outage.empty() && own.ending == other.ending &&
+                                 own.left == other.left && subject.rules().has_resolver;
+  const std::string harm = only_time_differs ? "" : subject.harm(own, advice_.study).in(language_);
+  if (harm.empty() && outage.empty())
+    return format(language_, own.ending == Ending::recovered ? kOnlyFailover : kNoEffect);
+  if (harm.empty()) return outage + share;
+  return harm + share + (outage.empty() ? "" : ", " + outage);
 }
 
-std::string Wording::latency(const Assessment& row) const {
-  return amount(1000 * row.latency.value_or(0)) + " ms";
+std::string Wording::result(const Result& own, const Result& other) const {
+  const bool has_share = own.usual.ending >= Ending::degraded && own.like_usual + own.rare_runs < own.runs;
+  const std::string usual =
+      result_part(own.usual, other.usual,
+                  has_share ? " (" + format(language_, kInRuns, own.like_usual, own.runs) + ")" : "");
+  if (!own.rare) return usual;
+  return format(language_, kRareResult, usual, result_part(*own.rare, own.usual, ""),
+                format(language_, kInRuns, own.rare_runs, own.runs));
 }
 
-std::string Wording::failover_clause(RowIndex row, std::optional<RowIndex> before) const {
-  const std::optional<double> own = advice_.rows[row].failover,
-                              former = before ? advice_.rows[*before].failover : std::nullopt;
-  if (!own) return "";
-  const std::string clause = format(
-      language_, terms_of(advice_.study).missed[static_cast<std::size_t>(Demand::failover)], at_most(own));
-  return former && std::fabs(*own - *former) > kLeastDelay
-             ? format(language_, kInsteadOf, clause, at_most(former))
-             : clause;
-}
-
-std::string Wording::write_clause(const Assessment& own, const Assessment& before) const {
-  return format(language_, kWriteTakes, latency(own), latency(before));
+std::string Wording::failover_clause(RowIndex row) const {
+  const Study& study = advice_.study;
+  const Assessment& own = advice_.rows[row];
+  if (!own.failover) return "";
+  const double usual = usual_failover(own, study).value_or(*own.failover);
+  const Text& takes = terms_of(study).missed[static_cast<std::size_t>(Demand::failover)];
+  for (const Comparison& one : compare(own, own, study))
+    if (one.now.rare && one.now.rare->failover == own.failover && is_clearly_longer(*own.failover, usual))
+      return format(language_, kRarely, format(language_, takes, promised(usual)), promised(own.failover),
+                    format(language_, kInRuns, one.now.rare_runs, one.now.runs));
+  return format(language_, takes, promised(own.failover));
 }
 
 std::string Wording::missed(RowIndex row) const {
@@ -72,51 +99,55 @@ std::string Wording::missed(RowIndex row) const {
   if (own.missed.empty()) return "";
   const Demand demand = *own.missed.rbegin();
   return format(language_, terms_of(advice_.study).missed[static_cast<std::size_t>(demand)],
-                demand == Demand::failover ? at_most(own.failover)
+                demand == Demand::failover ? promised(own.failover)
                                            : duration_text(advice_.study.goal.at(demand), language_));
 }
 
-std::string Wording::worse_clause(RowIndex from, RowIndex to, FaultIndex fault) const {
-  const Cell &before = advice_.rows[from].cells[fault], &after = advice_.rows[to].cells[fault];
-  const std::string clause = consequence(after) + " " + condition(fault);
-  return after.ending() == before.ending() && !after.worst->lost ? format(language_, kMoreOften, clause)
-                                                                 : clause;
+std::string Wording::worse_clause(const Comparison& one) const {
+  const Subject& subject = subject_of(advice_.study.system);
+  // If the usual runs have changed, a rare run of the present settings must not hide that.
+  const bool is_usual = has_more_harm(one.changed.usual, one.now.usual);
+  const Outcome& now = is_usual ? one.now.usual : one.now.worst;
+  Outcome changed = is_usual ? one.changed.usual : one.changed.worst;
+  if (has_more_harm(changed, now) && !ends_worse(changed, now))
+    return format(language_, kLongerOutage, promised(waiting_time(changed)), promised(waiting_time(now)),
+                  condition(one.of));
+  if (changed.awaits_repair && !now.awaits_repair && changed.ending <= now.ending &&
+      subject.rules().has_primary)
+    changed.ending = changed.has_stopped ? Ending::stopped : Ending::stalled;
+  const bool is_certain = one.changed.like_usual == one.changed.runs;
+  const std::string clause =
+      subject.consequence(changed, is_certain, advice_.study).in(language_) + " " + condition(one.of);
+  return has_more_harm(changed, now) ? clause : format(language_, kMoreOften, clause);
 }
 
 std::vector<std::string> Wording::price_clauses(RowIndex from, RowIndex to, std::size_t named) const {
-  // In seconds. Smaller differences can come from the seeds.
-  constexpr double kLeastRestartDelay = 30;
+  const Study& study = advice_.study;
+  const Subject& subject = subject_of(study.system);
   const Assessment &before = advice_.rows[from], &after = advice_.rows[to];
-  const IdVector<FaultIndex, Fault>& faults = advice_.study.faults;
+  std::vector<Comparison> worse = worse_cases(before, after, study);
   std::vector<std::string> clauses;
   if (!after.is_available()) clauses.push_back(unavailable(after.candidate));
-  if (before.failover && after.failover > *before.failover + kLeastDelay)
-    clauses.push_back(failover_clause(to, from));
-  if (const auto& longest = after.longest_outage;
-      longest &&
-      longest->outcome.outage > std::max(after.failover.value_or(0),
-                                         before.longest_outage ? before.longest_outage->outcome.outage : 0) +
-                                    kLeastRestartDelay)
+  if (const auto now = usual_failover(before, study), changed = usual_failover(after, study);
+      now && changed && is_clearly_longer(*changed, *now)) {
     clauses.push_back(
-        format(language_, kLongerOutage, at_most(longest->outcome.outage), condition(longest->fault)));
-  if (after.writes_slower_than(before)) clauses.push_back(write_clause(after, before));
-  if (after.pause_doubling && before.pause_doubling > *after.pause_doubling + kLeastDelay)
+        format(language_, kInsteadOf,
+               format(language_, subject.terms().missed[static_cast<std::size_t>(Demand::failover)],
+                      promised(changed)),
+               promised(now)));
+    // That clause stands for the cases that only wait for such a failover.
+    std::erase_if(worse, [&](const Comparison& one) {
+      return one.loss == Growth::outage && !is_clearly_longer(waiting_time(one.changed.usual), *changed);
+    });
+  }
+  if (subject.waits_for_replica(after.candidate) && !subject.waits_for_replica(before.candidate))
+    clauses.push_back(format(language_, kCommitsWait));
+  if (after.pause_doubling && before.pause_doubling &&
+      is_clearly_longer(*before.pause_doubling, *after.pause_doubling))
     clauses.push_back(format(language_, kShorterLimit, safe_limit(after)));
-  const std::vector<FaultIndex> worse = worse_faults(before, after, advice_.study);
-  for (std::size_t w = 0; w < std::min(named, worse.size()); ++w)
-    clauses.push_back(worse_clause(from, to, worse[w]));
+  for (std::size_t w = 0; w < std::min(named, worse.size()); ++w) clauses.push_back(worse_clause(worse[w]));
   if (worse.size() > named) clauses.push_back(format(language_, kWorseInMore, worse.size() - named));
-  if (!clauses.empty()) return clauses;
-  for (const FaultIndex f : faults.ids())
-    if (const double more = after.cells[f].outage - before.cells[f].outage;
-        faults[f].kind == FaultKind::restart && before.cells[f].worst && more > kLeastRestartDelay)
-      return {format(language_, kLongerRestart, static_cast<int>(more), condition(f))};
-  // A setting that stops the service in place of a split brain ends no fault worse.
-  for (const FaultIndex f : faults.ids())
-    if (faults[f].must_survive && after.cells[f].awaits_repair && before.cells[f].worst &&
-        !before.cells[f].awaits_repair)
-      return {consequence(after.cells[f]) + " " + condition(f)};
-  return {};
+  return clauses;
 }
 
 std::string Wording::price(RowIndex from, RowIndex to, std::size_t named) const {
@@ -171,7 +202,7 @@ std::string Wording::conflict() const {
   const std::string opening = format(language_, kConflicts, demanded(Demand::failover), other);
   if (row == advice_.focus) return as_paragraph({opening, best});
   return as_paragraph(
-      {opening, best, format(language_, kIsFastEnough, difference(row), at_most(fast.failover)), flaw});
+      {opening, best, format(language_, kIsFastEnough, difference(row), promised(fast.failover)), flaw});
 }
 
 }  // namespace netsplit::advice

@@ -123,8 +123,8 @@ class TrialWriter {
     const TimeRange lasts = range_of(given.find("for")), every = range_of(given.find("every")),
                     delay = range_of(given.find("delay"));
     // A later step needs neither a name nor a trigger if all its times are fixed.
-    const bool is_fixed =
-        position > 0 && start.low == start.high && delay.low == delay.high && lasts.low == lasts.high;
+    const bool is_fixed = position > 0 && start.low == start.high && delay.low == delay.high &&
+                          lasts.low == lasts.high && given.find("after") == nullptr;
     Json step = is_fixed ? Json{{"at", time_word(start.low + delay.low)}} : Json{{"name", name}};
     if (position == 0) step.add("title", {{"es", "fallo"}}).add("at", start.law());
     else if (!is_fixed)
@@ -167,15 +167,20 @@ class TrialWriter {
 Fault fault_in(const CatalogueEntry& entry, const Cluster& cluster) {
   Fault fault = entry.fault;
   if (entry.is_per_member) fault.per_year *= static_cast<double>(cluster.size());
-  const auto title = [&](Language language) {
-    std::string text = entry.fault.title.in(language);
+  const auto filled = [&](const UserText& title, Language language) {
+    std::string text = title.in(language);
     text = with_value(text, "{part}", (cluster.zones.size() > 1 ? kAZone : kAMinority).in(language));
     text = with_value(text, "{arbiters}", subject_of(cluster.system).arbiters().in(language));
+    text = with_value(text, "{manager}", subject_of(cluster.system).manager(cluster).in(language));
     text = with_value(text, kLongestPausePlaceholder, duration_text(cluster.longest_pause, language));
     return with_value(text, kSafePausePlaceholder,
                       duration_text(safe_pause(cluster.longest_pause), language));
   };
-  fault.title = {title(Language::english), title(Language::spanish)};
+  const auto fill = [&](UserText& title) {
+    title = {filled(title, Language::english), filled(title, Language::spanish)};
+  };
+  fill(fault.title);
+  std::ranges::for_each(fault.placed_titles, fill);
   return fault;
 }
 

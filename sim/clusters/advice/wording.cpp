@@ -45,10 +45,17 @@ constexpr Text kOnlySome{
 constexpr Text kItsWarning{"It has a warning: {}.", "Tiene un aviso: {}."};
 constexpr Text kClosest{"The best tested setting is {0}. With it, {1}.",
                         "El mejor ajuste probado es {0}. Con él, {1}."};
-constexpr Text kEvenWithChange{"The change below is not enough. Even with it, {1}.",
-                               "El cambio de abajo no basta. Incluso con él, {1}."};
-constexpr Text kNoChangeHelps{"No tested change prevents that.", "Ningún cambio probado lo evita."},
-    kWarnsOf{"there is a warning: {}", "hay un aviso: {}"};
+constexpr Text kEvenWithChange{"The best tested change is {0}, but it is not enough. Even with it, {1}.",
+                               "El mejor cambio probado es {0}, pero no basta. Incluso con él, {1}."};
+constexpr Text kMustChoose{
+    "You must choose between that risk and a single point of failure. With {0}, {1} {2}.",
+    "Tiene que elegir entre ese riesgo y un punto único de fallo. Con {0}, {1} {2}."};
+/// By NoRemedy.
+constexpr Text kWithoutRemedy[] = {
+    {"No tested setting prevents that.", "Ningún ajuste probado lo evita."},
+    {"No other tested setting prevents that.", "Ningún otro ajuste probado lo evita."},
+    {"netsplit found no remedy.", "netsplit no ha encontrado ningún remedio."}};
+constexpr Text kWarnsOf{"there is a warning: {}", "hay un aviso: {}"};
 constexpr Text kBestHere{
     "{} did best in these faults. For advice, run the whole catalogue.",
     "{} dio el mejor resultado en estos fallos. Para obtener un consejo, pruebe todo el catálogo."};
@@ -100,6 +107,8 @@ std::string timeouts_text(const Candidate& candidate, const Candidate& other = {
 
 }  // namespace
 
+const Text& no_remedy_text(NoRemedy why) { return kWithoutRemedy[static_cast<std::size_t>(why)]; }
+
 std::string as_sentences(const std::vector<std::string>& clauses) {
   std::vector<std::string> sentences;
   for (std::string clause : clauses) {
@@ -131,6 +140,10 @@ std::string Wording::at_most(std::optional<double> seconds) {
 
 std::string Wording::at_least(std::optional<double> seconds) {
   return seconds ? fmt::format("{} s", std::floor(*seconds)) : "-";
+}
+
+std::string Wording::promised(std::optional<double> seconds, const Study& study) {
+  return seconds ? fmt::format("{} s", promised_seconds(*seconds, study)) : "-";
 }
 
 std::string Wording::setting(const Candidate& candidate) const {
@@ -190,21 +203,44 @@ std::string Wording::explanation() const {
   if (advice_.finding == Finding::untested) return format(language_, kBestHere, setting(focus_.candidate));
   if (advice_.finding == Finding::unavailable) return needs();
   if (advice_.finding == Finding::conflict) return conflict();
+  if (const auto price = price_of_choice(advice_)) return as_paragraph({choice(*price), needs()});
   return as_paragraph({closest(), needs()});
 }
 
+std::string Wording::choice(const Comparison& price) const {
+  const Subject& subject = subject_of(advice_.study.system);
+  // A loss of the same case has its row in the table.
+  Outcome stop = price.changed.worst;
+  const bool is_certain = !price.changed.rare && price.changed.like_usual == price.changed.runs;
+  stop.ending = stop.has_stopped ? Ending::stopped : Ending::stalled;
+  return format(language_, kMustChoose,
+                subject.change(focus_.candidate, advice_.rows[kOwnRow].candidate, advice_.study),
+                subject.consequence(stop, is_certain, advice_.study), condition(price.of));
+}
+
+std::string Wording::without_remedy(RowIndex row, FaultIndex fault) const {
+  return format(language_, no_remedy_text(why_no_remedy(advice_, row, fault)));
+}
+
 std::string Wording::closest() const {
-  // The verdict of a review has already said what is wrong with these settings.
-  if (advice_.is_review() && advice_.focus == kOwnRow) return format(language_, kNoChangeHelps);
   const UserText& warning = focus_.candidate.warning;
   const auto& evidence = focus_.unsafe ? focus_.unsafe : focus_.single_point;
+  // The verdict of a review has already said what is wrong with these settings.
+  if (advice_.is_review() && advice_.focus == kOwnRow)
+    return evidence ? without_remedy(kOwnRow, evidence->fault)
+                    : format(language_, no_remedy_text(NoRemedy::none_confirmed));
   const std::string best = setting(focus_.candidate);
   if (!evidence) return format(language_, kClosest, best, format(language_, kWarnsOf, warning));
   const auto [when, what] = risk_parts(advice_.focus, evidence->fault);
-  // A review prints the lines that differ from the user's files.
-  return as_paragraph(
-      {format(language_, advice_.is_review() ? kEvenWithChange : kClosest, best, what + " " + when),
-       warning.empty() ? "" : format(language_, kItsWarning, warning)});
+  // A review names only the keys that differ from the user's files.
+  const std::string sentence =
+      advice_.is_review()
+          ? format(language_, kEvenWithChange,
+                   subject_of(advice_.study.system)
+                       .change(focus_.candidate, advice_.rows[kOwnRow].candidate, advice_.study),
+                   what + " " + when)
+          : format(language_, kClosest, best, what + " " + when);
+  return as_paragraph({sentence, warning.empty() ? "" : format(language_, kItsWarning, warning)});
 }
 
 std::string Wording::unavailable(const Candidate& candidate) const {
@@ -226,11 +262,12 @@ std::vector<std::string> Wording::objections(RowIndex row) const {
   if (!own.is_available()) return {unavailable(own.candidate), flaw};
   if (!flaw.empty() || row == advice_.focus || advice_.finding == Finding::incomplete) return {flaw};
   if (!own.missed.empty()) return {missed(row)};
-  const std::vector<FaultIndex> worse = worse_faults(focus_, own, advice_.study);
-  for (const FaultIndex f : worse)
-    if (own.restart_splits > focus_.restart_splits && own.cells[f].worst->is_in_pods) return {risk(row, f)};
+  const std::vector<Comparison> worse = worse_cases(focus_, own, advice_.study);
+  for (const Comparison& one : worse)
+    if (own.restart_splits > focus_.restart_splits && one.changed.worst.is_in_pods)
+      return {risk(row, one.of.fault)};
   if (rules_of(advice_.study).has_one_timeout && own.failover && focus_.failover > 1.2 * *own.failover)
-    return {format(language_, kWhyNotFaster, at_most(own.failover))};
+    return {format(language_, kWhyNotFaster, promised(own.failover))};
   if (own.minutes_a_year <= 1.1 * focus_.minutes_a_year) return {format(language_, kWhyTie)};
   return worse.empty() ? std::vector{format(language_, kWhyCost)} : price_clauses(advice_.focus, row);
 }
@@ -261,7 +298,7 @@ std::string Wording::cell(const Cell& cell) const {
   if (!count(cell).empty()) return ending(worst) + " · " + count(cell);
   if (worst.is_in_pods || !rules_of(advice_.study).has_one_timeout) return ending(worst);
   return ending(worst) +
-         (worst.ending <= Ending::degraded && worst.failover ? " · " + at_most(worst.failover) : "");
+         (worst.ending <= Ending::degraded && worst.failover ? " · " + promised(worst.failover) : "");
 }
 
 std::string Wording::firmness() const {

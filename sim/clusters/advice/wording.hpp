@@ -7,12 +7,10 @@
 #include <vector>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/risks.hpp"
 
 namespace netsplit::advice {
-
-/// A smaller difference of two times can come from the seeds. Unit: seconds.
-inline constexpr double kLeastDelay = 3;
 
 class Wording {
  public:
@@ -41,13 +39,15 @@ class Wording {
   std::string cell(const Cell& cell) const;
   /// "3 of 9 runs". Empty if all runs end alike, or if none ends badly.
   std::string count(const Cell& cell) const;
-  /// "all stop (3 of 9 runs)"
-  std::string harm(const Cell& cell) const;
+  /// "no writes for 36 s", "no effect; all stop in 1 of 40 runs". It leaves out parts that say nothing beside
+  /// `other`, which is the result in the neighbouring cell.
+  std::string result(const Result& own, const Result& other) const;
 
   // Clauses, in lower case and without a full stop.
 
   /// "if a zone dies"
-  std::string condition(FaultIndex fault) const;
+  std::string condition(FaultIndex fault) const { return condition(Case{fault}); }
+  std::string condition(const Case& one) const;
   /// "the whole cluster can stop". Requires a cell with a run.
   std::string consequence(const Cell& cell) const;
   /// The condition and the consequence of a row's fault. One limit stands for all pauses with a split brain.
@@ -56,18 +56,24 @@ class Wording {
   std::string risk(RowIndex row, FaultIndex fault) const;
   /// Names the first demand that the row misses. May be empty.
   std::string missed(RowIndex row) const;
-  /// The consequence of a fault that ends worse with the second row.
-  std::string worse_clause(RowIndex from, RowIndex to, FaultIndex fault) const;
+  /// The consequence and the condition of a case that gets worse.
+  std::string worse_clause(const Comparison& one) const;
+  /// The pause and the cut that a row's members survive, each with its outage.
+  std::vector<std::string> limit_clauses(RowIndex row) const;
   /// What gets worse on the way from one row to another. It names so many faults, and counts the others.
   std::vector<std::string> price_clauses(RowIndex from, RowIndex to, std::size_t named = 1) const;
 
   // Sentences.
 
   std::string price(RowIndex from, RowIndex to, std::size_t named = 1) const;
+  /// Says that a risk of the row has no remedy.
+  std::string without_remedy(RowIndex row, FaultIndex fault) const;
   /// Empty for a system without writes.
   std::string lost_writes(RowIndex row) const;
-  /// The failover of a row, and the pause and the cut that its members survive. It compares with `before`.
-  std::string main_times(RowIndex row, std::optional<RowIndex> before = {}) const;
+  /// Names a fault that is only shown, and that loses writes. May be empty.
+  std::string loss_aside(RowIndex row) const;
+  /// The failover of a row, its longest outage, and its limits.
+  std::string main_times(RowIndex row) const;
   /// The outages that main_times() leaves out. May be empty.
   std::string further_times(RowIndex row) const;
   /// The writes that a row loses, and both of those.
@@ -89,13 +95,17 @@ class Wording {
   std::string title(FaultIndex fault) const {
     return printable(advice_.study.faults[fault].title.in(language_));
   }
-  /// "4.2 ms"
-  std::string latency(const Assessment& row) const;
+  std::string title(const Case& one) const;
+  /// The pause and the cut that a row's members survive. Their `stated` is 0 if it is not known.
+  std::pair<Limit, Limit> limits(RowIndex row) const;
   /// With one decimal: "12.2".
   std::string amount(double value) const;
   /// Whole seconds, rounded up or down. "-" for nothing.
   static std::string at_most(std::optional<double> seconds);
   static std::string at_least(std::optional<double> seconds);
+  /// An outage with its margin. "-" for nothing.
+  static std::string promised(std::optional<double> seconds, const Study& study);
+  std::string promised(std::optional<double> seconds) const { return promised(seconds, advice_.study); }
   /// The longest pause that an answer calls safe. It has a margin. Requires Assessment::pause_doubling.
   static std::string safe_limit(const Assessment& row) {
     return at_least(with_margin(row.pause_doubling.value()));
@@ -110,11 +120,11 @@ class Wording {
   std::string needs() const;
   std::string conflict() const;
   std::string closest() const;
+  std::string choice(const Comparison& price) const;
   /// Empty for a row without a failover.
-  std::string failover_clause(RowIndex row, std::optional<RowIndex> before) const;
-  std::string write_clause(const Assessment& own, const Assessment& before) const;
-  /// The pause and the cut that a row's members survive. Their `stated` is 0 if it is not known.
-  std::pair<Limit, Limit> limits(RowIndex row) const;
+  std::string failover_clause(RowIndex row) const;
+  /// One outcome of result(). `share` follows its ending.
+  std::string result_part(const Outcome& own, const Outcome& other, const std::string& share) const;
   std::string unavailable(const Candidate& candidate) const;
   std::vector<std::string> objections(RowIndex row) const;
   /// A clause like risk(), for one run.
@@ -126,6 +136,8 @@ class Wording {
   const Assessment& focus_;
   Language language_;
 };
+
+const Text& no_remedy_text(NoRemedy why);
 
 /// Gives each clause a capital and a full stop. It skips empty ones.
 std::string as_sentences(const std::vector<std::string>& clauses);

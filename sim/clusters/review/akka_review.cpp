@@ -103,15 +103,15 @@ class AkkaReviewer {
     const Parameters own = review_.settings.parameters;
     finish(search);
     conclude(search.advice());
+    ShortHunt hunter(campaign_, registry_, options_, review_);
     // A hunt cannot reject the defaults, so it would change neither the exit code nor the fix.
     const bool is_settled = own == defaults_ || (!review_.is_safe() && review_.fix == defaults_);
     if (own.has_resolver() && review_.finding != Finding::two_clusters &&
         (!is_settled || options_.is_exhaustive))
-      hunt(search, review_);
-    if (review_.fix && std::ranges::none_of(review_.risks, &Risk::is_unsafe)) hunt_fix(search, *review_.fix);
+      hunt_own(hunter, search);
+    if (review_.fix && std::ranges::none_of(review_.risks, &Risk::is_unsafe)) hunt_fix(hunter, search);
     examination_->advice = search.advice();
-    for (const Risk& risk : review_.risks)
-      if (!risk.is_unsafe) examination_->advice.hunted.push_back(risk.title);
+    note_hunted_risks(hunter, examination_->advice);
     review_.examination = examination_;
     describe(*examination_);
     return std::move(review_);
@@ -165,48 +165,73 @@ class AkkaReviewer {
       review_.fix = advice::parameters_of(advice.rows[advice.focus].candidate.settings);
   }
 
-  /// A change that withstands the hunt becomes the fix, unless the catalogue rejects it.
-  void hunt(advice::Search& search, Review& hunted) {
-    std::vector<Parameters> remedies;
-    std::vector<advice::RowIndex> rows;
-    for (const advice::RowIndex r : search.advice().rows.ids()) {
-      const advice::Assessment& row = search.advice().rows[r];
-      if (r == advice::kOwnRow || row.candidate.is_variation || !row.is_available() || !row.passes() ||
-          row.missed.size() > search.advice().rows[search.advice().focus].missed.size())
-        continue;
-      remedies.push_back(advice::parameters_of(row.candidate.settings));
-      rows.push_back(r);
-    }
+  /// The hunt restarts no member.
+  static Parameters as_hunted(Parameters parameters) {
     for (const char* of_restarts : {config::kDiscovery, config::kMinReady})
-      if (hunted.fix) hunted.fix->values.erase(of_restarts);
-    add_hunt(campaign_, defaults_, remedies, registry_, options_, hunted);
-    if (!hunted.risks.empty()) hunted.risks.front().remedy.reset();
-    if (hunted.finding == Finding::two_clusters) {
-      const auto fix = std::ranges::find(remedies, hunted.fix.value_or(Parameters{}));
-      const advice::RowIndex row =
-          fix == remedies.end() ? advice::kOwnRow : rows[static_cast<std::size_t>(fix - remedies.begin())];
-      search.choose(row);
-      finish(search);
-      if (row != advice::kOwnRow && search.advice().rows[row].passes())
-        set_remedy(search.advice(), search.advice().focus, hunted.risks.front());
-      else search.choose(advice::kOwnRow);
-      finish(search);
+      parameters.values.erase(of_restarts);
+    return parameters;
+  }
+
+  /// Moves the choice to a row that withstands the cuts which split `flawed`, or else to the user's settings.
+  /// The present choice is preferred. Returns whether there is such a row.
+  bool choose_against(ShortHunt& hunter, advice::Search& search, const Parameters& flawed) {
+    const advice::Advice& advice = search.advice();
+    std::vector<advice::RowIndex> rows = advice.rows.ids();
+    std::erase_if(rows, [&](advice::RowIndex r) {
+      const advice::Assessment& row = advice.rows[r];
+      return r == advice::kOwnRow || row.candidate.is_variation || !row.is_available() || !row.passes() ||
+             row.missed.size() > advice.rows[advice.focus].missed.size();
+    });
+    const auto settings_of = [&](advice::RowIndex r) {
+      return advice::parameters_of(advice.rows[r].candidate.settings);
+    };
+    const Parameters chosen = as_hunted(settings_of(advice.focus));
+    std::ranges::stable_partition(rows, [&](advice::RowIndex r) { return settings_of(r) == chosen; });
+    const auto found = std::ranges::find_if(
+        rows, [&](advice::RowIndex r) { return hunter.withstands(settings_of(r), flawed); });
+    const advice::RowIndex row = found == rows.end() ? advice::kOwnRow : *found;
+    search.choose(row);
+    finish(search);
+    const bool helps = row != advice::kOwnRow && search.advice().rows[row].passes();
+    if (!helps) search.choose(advice::kOwnRow);
+    finish(search);
+    return helps;
+  }
+
+  /// Cuts that the defaults withstand make the user's settings unsafe.
+  void hunt_own(ShortHunt& hunter, advice::Search& search) {
+    const Parameters own = review_.settings.parameters;
+    std::optional<Risk> risk = hunter.risk_of(own);
+    if (!risk) return;
+    if (hunter.withstands(defaults_, own)) {
+      risk->is_unsafe = true;
+      risk->is_usual = false;
+      review_.finding = Finding::two_clusters;
+      if (choose_against(hunter, search, own)) set_remedy(search.advice(), search.advice().focus, *risk);
+      conclude(search.advice());
     }
+    review_.risks.push_back(std::move(*risk));
+  }
+
+  /// A fix must pass its own review.
+  void hunt_fix(ShortHunt& hunter, advice::Search& search) {
+    const Parameters fix = as_hunted(review_.fix.value());
+    if (fix == review_.settings.parameters ||
+        config::with_value(fix, config::kStableAfter, "20s") == defaults_ || !hunter.risk_of(fix) ||
+        !hunter.withstands(defaults_, fix))
+      return;
+    choose_against(hunter, search, fix);
     conclude(search.advice());
   }
 
-  /// A fix must pass its own review, so one that keeps unusual settings gets a hunt too.
-  void hunt_fix(advice::Search& search, Parameters fix) {
-    fix.values.erase(config::kDiscovery);
-    fix.values.erase(config::kMinReady);
-    if (fix == review_.settings.parameters ||
-        config::with_value(fix, config::kStableAfter, "20s") == defaults_)
-      return;
-    Review pasted{review_.settings};
-    pasted.settings.parameters = std::move(fix);
-    pasted.runs = review_.runs + review_.hunted;
-    hunt(search, pasted);
-    review_.hunted += pasted.hunted;
+  /// The settings of the answer always get a hunt, whatever the verdict is.
+  void note_hunted_risks(ShortHunt& hunter, advice::Advice& advice) {
+    const Parameters chosen = as_hunted(review_.fix.value_or(review_.settings.parameters));
+    const auto risk = chosen.has_resolver() ? hunter.risk_of(chosen) : std::nullopt;
+    if (risk && review_.fix) advice.hunted.push_back({advice.focus, risk->title});
+    else if (risk && review_.risks.empty()) review_.risks.push_back(*risk);
+    for (const Risk& own : review_.risks)
+      if (!own.is_unsafe) advice.hunted.push_back({advice::kOwnRow, own.title});
   }
 
   void describe(const Examination& examination) {

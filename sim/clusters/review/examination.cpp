@@ -13,6 +13,9 @@ namespace netsplit::review {
 namespace {
 
 constexpr Text kWarnedOf{"Warning: {}.", "Aviso: {}."};
+constexpr Text kNotConfirmed{
+    "The advised change passed this test, but no new seeds have confirmed it as a remedy.",
+    "El cambio aconsejado superó esta prueba, pero no se ha confirmado como remedio con semillas nuevas."};
 constexpr Text kNamedCentre{"This review covers only the data centre {0}, with {1} members. ",
                             "Esta revisión solo abarca el centro de datos {0}, con {1} miembros. "},
     kAnyCentre{
@@ -44,8 +47,13 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
   const advice::Cell& fixed = advice.rows[advice.focus].cells[found.fault];
   if (found.remedy) set_remedy(advice, *found.remedy, risk);
   // The fix's runs can lack a rare loss by chance, so passing the rule does not make the fix a remedy.
-  risk.is_fix_unconfirmed = !found.remedy && !advice::rules_of(advice.study).excuses_defaults &&
-                            risk.is_unsafe && fixed.worst && !fixed.is_unsafe;
+  else if (!advice::rules_of(advice.study).excuses_defaults && risk.is_unsafe && fixed.worst &&
+           !fixed.is_unsafe && !advice::price_of_choice(advice))
+    risk.without_remedy = say(kNotConfirmed);
+  else
+    risk.without_remedy = in_both(advice, [&](const advice::Wording& words) {
+      return words.without_remedy(advice::kOwnRow, found.fault);
+    });
   const advice::FurtherRun source = advice::source_of(*cell.worst, advice, examination.prepared);
   risk.scenario = examination.prepared.plan.scenarios[source.trial.index()].path;
   risk.overrides = source.overrides;

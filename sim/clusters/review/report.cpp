@@ -63,10 +63,6 @@ constexpr Text kUnsafeHeading{"Risks that fail the safety test",
     kOwnHeading{"Risks of these settings", "Riesgos de estos ajustes"},
     kUsualHeading{"Risks that the defaults have too", "Riesgos que también tienen los valores por defecto"};
 constexpr Text kRemovedBy{"{} removes this. {}", "Se evita con {}. {}"},
-    kNotRemoved{"No tested change removes this.", "Ningún cambio probado lo evita."},
-    kNotConfirmed{
-        "The advised change passed this test, but no new seeds have confirmed it as a remedy.",
-        "El cambio aconsejado superó esta prueba, pero no se ha confirmado como remedio con semillas nuevas."},
     kInCases{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};
 constexpr Text kAllSplits{"In all, your settings can give {}.", "En total, sus ajustes pueden producir {}."};
 constexpr Text kRestartsHeading{"Restarts", "Reinicios"};
@@ -218,7 +214,9 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
                       {fix_to_row, !review.settings.unread.empty() || review.finding == Finding::not_read,
                        has_cuts ? hunted->title : UserText{}});
   if (has_cuts) page.watch = watch_command(*hunted, program);
-  if (review.fix) page.fix = main_fix(*review.fix, review.settings, language);
+  if (review.fix && page.is_choice)
+    page.remedy_fixes.insert(page.remedy_fixes.begin(), remedy_fix(*review.fix, review.settings, language));
+  else if (review.fix) page.fix = main_fix(*review.fix, review.settings, language);
   if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
   system_of(review.settings.product).amend(review, page);
   for (const UserText& remark : review.remarks)
@@ -229,7 +227,7 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
 /// Prints the risks with the same harm and remedy together.
 void add_risks(TextPage& page, const Review& review, const std::string& program, Language language) {
   const auto group_of = [](const Risk& risk) {
-    return std::tie(risk.is_unsafe, risk.is_usual, risk.harm.en, risk.remedy, risk.is_fix_unconfirmed);
+    return std::tie(risk.is_unsafe, risk.is_usual, risk.harm.en, risk.remedy, risk.without_remedy.en);
   };
   const Text* heading = nullptr;
   for (auto first = review.risks.begin(); first != review.risks.end(); ++first) {
@@ -244,11 +242,10 @@ void add_risks(TextPage& page, const Review& review, const std::string& program,
       page.wrapped("  - " + printable(with_count(risk.title.in(language), risk, language)), 4);
       page.line("    " + printable(watch_command(risk, program)), Ink::dim);
     }
-    const Text& without_remedy = first->is_fix_unconfirmed ? kNotConfirmed : kNotRemoved;
     page.wrapped("    " + (first->remedy ? format(language, kRemovedBy,
                                                   config::changes_text(*first->remedy, review.settings),
                                                   printable(first->price.in(language)))
-                                         : format(language, without_remedy)),
+                                         : first->without_remedy.in(language)),
                  6);
   }
 }
@@ -336,6 +333,8 @@ Json review_json(const Review& review, const std::string& program, Language lang
           {"cluster", review.cluster.in(language)},
           {"facts", config::texts_in(review.facts, language)},
           {"fix", lines_to(review.fix, review.settings)},
+          {"fix-is-choice", page.is_choice},
+          {"table", page.cases},
           {"steps", steps_json(review.fix, review.settings, language)},
           {"risks", risks},
           {"restarts", config::texts_in(review.restarts, language)},

@@ -38,8 +38,8 @@ struct Risk {
   bool is_hunted = false;
   /// The fault and the harm as a sentence.
   UserText says{};
-  /// It has no remedy, although Review::fix has passed the safety step in this fault.
-  bool is_fix_unconfirmed = false;
+  /// A sentence for a risk without a remedy.
+  UserText without_remedy{};
 };
 
 enum class Finding : std::uint8_t {

@@ -19,7 +19,8 @@ class Akka final : public Subject {
     return clusters::usual_splits(cluster.model);
   }
   UserText ending(const Outcome& outcome, const Study& study) const override;
-  UserText consequence(const Outcome& outcome, bool is_certain) const override;
+  UserText consequence(const Outcome& outcome, bool is_certain, const Study& study) const override;
+  UserText harm(const Outcome& outcome, const Study& study) const override;
   std::string needs(const Advice& advice, Language language) const override;
   std::vector<UserText> untested(const Advice& advice) const override;
   HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,

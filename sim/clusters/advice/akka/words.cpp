@@ -105,21 +105,19 @@ constexpr Terms kAkkaTerms{
     .ranks = kRankWords,
     .trial = {"{0}. The fault hits {1}. The oldest member is {2}.",
               "{0}. El fallo afecta a «{1}». El miembro más antiguo es «{2}»."},
-    .keeps_in_pause = {"All members survive a pause of {0}.",
-                       "Ningún miembro se pierde con una pausa de {0}."},
-    .keeps_in_cut = {"All members survive a cut of {1}.", "Ningún miembro se pierde con un corte de {1}."},
-    .keeps_in_both = {"All members survive a pause of {0} or a cut of {1}.",
-                      "Ningún miembro se pierde con una pausa de {0} ni con un corte de {1}."},
-    .pause_kept = {"all survive a pause of", "todos resisten una pausa de"},
-    .cut_kept = {"all survive a cut of", "todos resisten un corte de"},
-    .beyond_limit = {"members are lost", "se pierden miembros"},
-    .interrupts = {"In such a pause or cut, the singleton can be out of reach for {}.",
-                   "Con esa pausa o ese corte, la instancia única puede quedar inaccesible durante {}."},
+    .keeps_in_pause = {"all members survive a pause of {}", "ningún miembro se pierde con una pausa de {}"},
+    .keeps_in_cut = {"all members survive a cut of {}", "ningún miembro se pierde con un corte de {}"},
+    .pause_kept = {"a pause that all members survive", "una pausa que resisten todos los miembros"},
+    .cut_kept = {"a cut that all members survive", "un corte que resisten todos los miembros"},
+    .beyond_limit = {"members can be lost", "pueden perderse miembros"},
+    .interrupts = {"{}, but the singleton can be out of reach for {}",
+                   "{}, pero la instancia única puede quedar inaccesible durante {}"},
+    .outage = {"outage of {}", "parada de {}"},
+    .endless_outage = {"outage until repaired", "parada hasta la reparación"},
     .split_kinds = kAkkaSplitKinds,
     .missed = kMissed,
     .repairs = {"Stopped members are restarted. A full stop lasts {0}, and a partition {1}",
                 "Los miembros parados se reinician. Una parada total dura {0}, y una partición, {1}"},
-    .failover = {"failover of the singleton", "relevo de la instancia única"},
     .minutes_a_year = {"Minutes a year without the singleton", "Minutos al año sin la instancia única"},
     .untested = {"other sizes, sharding and your data", "otros tamaños, el sharding y sus datos"},
     .unavailable = kUnavailableWords,
@@ -261,11 +259,18 @@ UserText Akka::ending(const Outcome& outcome, const Study& study) const {
              outcome.left, outcome.members);
 }
 
-UserText Akka::consequence(const Outcome& outcome, bool is_certain) const {
+UserText Akka::consequence(const Outcome& outcome, bool is_certain, const Study&) const {
   Text clause = kAkkaConsequences[static_cast<std::size_t>(outcome.ending)];
   if (outcome.is_in_pods && outcome.ending == Ending::unharmed) clause = kStaysOneCluster;
   if (outcome.ending == Ending::stalled && outcome.lacks_only_holder) clause = kHolderIsMissing;
   return say(clause, outcome.left, outcome.members, is_certain);
+}
+
+UserText Akka::harm(const Outcome& outcome, const Study& study) const {
+  constexpr Text kNeedsOperator{"needs an operator", "hace falta un operador"};
+  if (outcome.ending == Ending::stalled && !outcome.lacks_only_holder) return say(kNeedsOperator);
+  if (outcome.ending != Ending::recovered) return ending(outcome, study);
+  return say(kEndingWords[static_cast<std::size_t>(Ending::degraded)], outcome.left, outcome.members);
 }
 
 std::string Akka::needs(const Advice& advice, Language language) const {

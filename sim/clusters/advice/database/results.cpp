@@ -9,6 +9,7 @@
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/database/database.hpp"
 #include "sim/clusters/advice/wording.hpp"
+#include "sim/clusters/config/database_settings.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -73,22 +74,19 @@ constexpr Terms kDatabaseTerms{
     .ranks = kDatabaseRanks,
     .trial = {"{0}. The fault is placed at {1}. The primary is {2}.",
               "{0}. El fallo se sitúa en «{1}». El primario es «{2}»."},
-    .keeps_in_pause = {"A pause of {0} causes no failover.", "Una pausa de {0} no causa ningún relevo."},
-    .keeps_in_cut = {"A cut of {1} causes no failover.", "Un corte de {1} no causa ningún relevo."},
-    .keeps_in_both = {"A pause of {0} or a cut of {1} causes no failover.",
-                      "Ni una pausa de {0} ni un corte de {1} causan un relevo."},
-    .pause_kept = {"no failover in a pause of", "sin relevo en una pausa de"},
-    .cut_kept = {"no failover in a cut of", "sin relevo en un corte de"},
-    .beyond_limit = {"a failover", "un relevo"},
-    .interrupts =
-        {"A pause or cut that causes no failover can still stop writes for {}.",
-         "Aunque no causen un relevo, una pausa o un corte pueden detener las escrituras durante {}."},
+    .keeps_in_pause = {"a pause of {} causes no failover", "una pausa de {} no causa ningún relevo"},
+    .keeps_in_cut = {"a cut of {} causes no failover", "un corte de {} no causa ningún relevo"},
+    .pause_kept = {"a pause that causes no failover", "una pausa que no causa un relevo"},
+    .cut_kept = {"a cut that causes no failover", "un corte que no causa un relevo"},
+    .beyond_limit = {"a failover can follow", "puede haber un relevo"},
+    .interrupts = {"{}, but it can stop writes for {}", "{}, pero puede detener las escrituras durante {}"},
+    .outage = {"no writes for {}", "{} sin escrituras"},
+    .endless_outage = {"down until repaired", "parada hasta la reparación"},
     .split_kinds = kDatabaseSplitKinds,
     .missed = kDatabaseMissed,
     .repairs =
         {"An outage that lasts as long as its fault counts as {1}, and one that outlasts the run as {0}",
          "Una parada que dura tanto como su fallo cuenta como {1}, y una que sigue al final de la ejecución, como {0}"},
-    .failover = {"failover", "relevo"},
     .minutes_a_year = {"Minutes a year without writes", "Minutos al año sin escrituras"},
     .untested = {"proxies and a replica's lag under load",
                  "los proxies y el retraso de las réplicas con carga"},
@@ -113,8 +111,10 @@ constexpr Field kMembershipFields[] = {Field::zone,      Field::surge,      Fiel
 
 /// Neither a long pause nor the defaults excuse a lost write. The failover depends on the phases of two
 /// loops.
-constexpr Rules kDatabaseRules{
-    .has_brief_commands = true, .refused_fields = kMembershipFields, .refusal = kNotForDatabases};
+constexpr Rules kDatabaseRules{.has_brief_commands = true,
+                               .has_primary = true,
+                               .refused_fields = kMembershipFields,
+                               .refusal = kNotForDatabases};
 
 constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prevents all loss. ",
                             "Redis replica de forma asíncrona, así que ningún ajuste evita toda pérdida. "},
@@ -125,6 +125,17 @@ constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prev
     kUnboundedLoss{"The loss grows with the length of the fault. ",
                    "La pérdida crece con la duración del fallo. "},
     kThirdServer{"To limit it, add a third server. ", "Para acotarla, añada un tercer servidor. "},
+    kServerGivesBoth{"A third server gives both a failover and a bounded loss. ",
+                     "Un tercer servidor permite a la vez el relevo y una pérdida acotada. "},
+    kSitesGiveBoth{
+        "Three sites give both a failover and a bounded loss, if each has fewer than half of the servers. ",
+        "Tres sedes permiten a la vez el relevo y una pérdida acotada, si cada una tiene menos de la mitad de los servidores. "},
+    kOneSentinel{
+        "You have one sentinel. If its host fails, nobody promotes a replica. Run three {0} on three hosts ({1}). ",
+        "Tiene un solo centinela. Si falla su máquina, nadie promueve una réplica. Ponga tres {0} en tres máquinas ({1}). "},
+    kOneEtcdMember{
+        "You have one etcd member. If its host fails, no server can hold the leader key. Run three {0} on three hosts ({1}). ",
+        "Tiene un solo miembro de etcd. Si falla su máquina, ningún servidor puede tener la clave de líder. Ponga tres {0} en tres máquinas ({1}). "},
     kNoFence{
         "With failover=automatic, repmgrd promotes a replica without waiting for the old primary to stop. With manual, the default, you must promote one by hand. Patroni can prevent two primaries{}. ",
         "Con failover=automatic, repmgrd promueve una réplica sin esperar a que pare el antiguo primario. Con manual, el valor por defecto, hay que promoverla a mano. Patroni puede evitar que haya dos primarios{}. "},
@@ -202,22 +213,48 @@ Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Stud
   return outcome;
 }
 
-UserText Database::ending(const Outcome& outcome, const Study&) const {
+UserText Database::ending(const Outcome& outcome, const Study& study) const {
   Text text = kDatabaseEndings[static_cast<std::size_t>(outcome.ending)];
   if (outcome.ending == Ending::unharmed && outcome.outage > 0) text = kOnlyOutage;
   if (outcome.has_two_writers &&
       (outcome.ending == Ending::unsafe_for_a_while || outcome.ending == Ending::degraded))
     text = kTwoWriters;
-  return say(text, Wording::at_most(outcome.outage), Wording::at_most(outcome.lost));
+  return say(text, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost));
 }
 
-UserText Database::consequence(const Outcome& outcome, bool is_certain) const {
+UserText Database::consequence(const Outcome& outcome, bool is_certain, const Study& study) const {
   Text clause = kDatabaseConsequences[static_cast<std::size_t>(outcome.ending)];
   if (outcome.ending == Ending::unharmed && outcome.outage > 0) clause = kWritesPause;
   if (outcome.has_two_writers &&
       (outcome.ending == Ending::unsafe_for_a_while || outcome.ending == Ending::degraded))
     clause = kBothWrite;
-  return say(clause, Wording::at_most(outcome.outage), Wording::at_most(outcome.lost), is_certain);
+  return say(clause, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost), is_certain);
+}
+
+UserText Database::harm(const Outcome& outcome, const Study&) const {
+  constexpr Text kLost{"{} of writes lost", "{} de escrituras perdidas"}, kBoth{"{}; {}", "{}; {}"};
+  UserText text;
+  if (outcome.ending == Ending::unsafe_at_end || outcome.ending == Ending::impaired || outcome.has_stopped)
+    text = say(
+        kDatabaseEndings[static_cast<std::size_t>(outcome.has_stopped ? Ending::stopped : outcome.ending)]);
+  if (!outcome.lost) return text;
+  const UserText loss = say(kLost, Wording::at_most(outcome.lost));
+  return text.empty() ? loss : say(kBoth, text, loss);
+}
+
+UserText Database::manager(const Cluster& cluster) const {
+  constexpr Text kSentinel{"a sentinel", "un centinela"},
+      kAny{"the failover manager", "el gestor del relevo"};
+  if (cluster.system == kRedis) return say(kSentinel);
+  if (cluster.system == kRepmgr) return {"repmgrd", "repmgrd"};
+  // Without a file, Patroni competes with repmgr.
+  return cluster.product.empty() ? say(kAny) : UserText{"Patroni", "Patroni"};
+}
+
+bool Database::waits_for_replica(const Candidate& candidate) const {
+  // The settings have a key only if its value is not the default.
+  return candidate.settings.contains(config::kSynchronousMode) &&
+         !candidate.settings.contains(config::kSynchronousCommit);
 }
 
 std::string Database::needs(const Advice& advice, Language language) const {
@@ -227,15 +264,19 @@ std::string Database::needs(const Advice& advice, Language language) const {
   if (study.system == kRepmgr)
     return format(language, kNoFence, names.is_command_line() ? " (review --system postgres)" : "");
   std::string text;
+  const Text& only_one = study.system == kRedis ? kOneSentinel : kOneEtcdMember;
   const auto decides_alone = [&](const std::string& zone) {
     return 2 * std::ranges::count(study.arbiters, zone) >= std::ssize(study.arbiters);
   };
   if (focus.single_point && study.zones.size() > 1 && std::ranges::any_of(study.arbiters, decides_alone))
     text = format(language, kThirdSite, arbiters(), names.of(Field::arbiter_zones));
   else if (focus.single_point && !study.arbiters.empty() && study.arbiters.size() < 3)
-    text = format(language, kThirdMachine, arbiters(),
+    text = format(language, study.arbiters.size() == 1 ? only_one : kThirdMachine, arbiters(),
                   names.with_value(Field::arbiter_zones,
                                    fmt::format("{0},{0},{0}", printable(study.arbiters.front()))));
+  if (study.system == kRedis && price_of_choice(advice))
+    text +=
+        format(language, study.members() == 2 && study.zones.size() == 1 ? kServerGivesBoth : kSitesGiveBoth);
   if (!focus.unsafe || !focus.lost) return text;
   if (study.system == kRedis) text += format(language, kAlwaysLoses);
   if (*focus.lost < in_seconds(kLongestOutage) / 2)

@@ -24,7 +24,7 @@ class Erlang final : public Subject {
   // kernel_keys.cpp
   Erlang();
   UserText ending(const Outcome& outcome, const Study& study) const override;
-  UserText consequence(const Outcome& outcome, bool is_certain) const override;
+  UserText consequence(const Outcome& outcome, bool is_certain, const Study& study) const override;
   std::vector<UserText> untested(const Advice& advice) const override;
   Candidate candidate(const batch::Configuration& configuration, const std::vector<std::string>& labels,
                       const Study& study, const batch::Plan& plan) const override;

@@ -41,20 +41,19 @@ constexpr Terms kErlangTerms{
     .ending_keys = kErlangEndingKeys,
     .ranks = {},
     .trial = {"{0}", "{0}"},
-    .keeps_in_pause = {"No connection is lost in a pause of {0}.",
-                       "No se pierde ninguna conexión con una pausa de {0}."},
-    .keeps_in_cut = {"No connection is lost in a cut of {1}.",
-                     "No se pierde ninguna conexión con un corte de {1}."},
-    .keeps_in_both = {"No connection is lost in a pause of {0} or a cut of {1}.",
-                      "No se pierde ninguna conexión con una pausa de {0} ni con un corte de {1}."},
-    .pause_kept = {"no connection is lost in a pause of", "sin desconexión en una pausa de"},
-    .cut_kept = {"no connection is lost in a cut of", "sin desconexión en un corte de"},
+    .keeps_in_pause = {"no connection is lost in a pause of {}",
+                       "no se pierde ninguna conexión con una pausa de {}"},
+    .keeps_in_cut = {"no connection is lost in a cut of {}",
+                     "no se pierde ninguna conexión con un corte de {}"},
+    .pause_kept = {"a pause that closes no connection", "una pausa que no cierra ninguna conexión"},
+    .cut_kept = {"a cut that closes no connection", "un corte que no cierra ninguna conexión"},
     .beyond_limit = {"the node is disconnected", "el nodo queda desconectado"},
     .interrupts = {},
+    .outage = {"after {}", "tras {}"},
+    .endless_outage = {},
     .split_kinds = {},
     .missed = kErlangMissed,
     .repairs = {},
-    .failover = {"time to notice a crash", "tiempo en notar una caída"},
     .minutes_a_year = {},
     .untested = {"traffic, global names and Mnesia", "el tráfico, los nombres de global y Mnesia"},
     .unavailable = kErlangAvailable,
@@ -81,7 +80,7 @@ UserText Erlang::ending(const Outcome& outcome, const Study&) const {
   return say(kErlangEndings[static_cast<std::size_t>(outcome.ending)]);
 }
 
-UserText Erlang::consequence(const Outcome& outcome, bool is_certain) const {
+UserText Erlang::consequence(const Outcome& outcome, bool is_certain, const Study&) const {
   if (outcome.left < outcome.members) return say(outcome.failover ? kCrashNoticed : kCrashUnnoticed);
   return say(kErlangConsequences[static_cast<std::size_t>(outcome.ending)], is_certain);
 }

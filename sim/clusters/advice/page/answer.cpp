@@ -1,6 +1,6 @@
 #include "sim/clusters/advice/page/answer.hpp"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -17,31 +17,29 @@ constexpr Text kPasteInto{"Lines for {}", "Líneas para {}"},
     kWithYours{"Your settings have a risk: {1}, {0}.", "Sus ajustes tienen un riesgo: {1}, {0}."},
     kOthersGive{"With your present settings, other faults give {}.",
                 "Con sus ajustes actuales, otros fallos producen {}."};
-constexpr Text kWithChange{"With the advised change, {} {}.", "Con el cambio aconsejado, {} {}."},
-    kLosesLess{"With the advised change, up to {1} of confirmed writes are lost {0}, instead of {2}.",
-               "Con el cambio aconsejado se pierden hasta {1} de escrituras confirmadas {0}, en vez de {2}."},
-    kPausesAreSafe{"With the advised change, pauses of up to {} are safe.",
-                   "Con el cambio aconsejado son seguras las pausas de hasta {}."},
+constexpr Text kUseChange{"Use {}.", "Use {}."}, kWithChange{"with the change, {}", "con el cambio, {}"},
+    kThenLosesNone{"No tested single fault then loses a confirmed write.",
+                   "Así, ningún fallo aislado de los probados hace perder escrituras confirmadas."},
+    kThenLoses{"One fault then loses at most {} of confirmed writes.",
+               "Así, un fallo hace perder como mucho {} de escrituras confirmadas."},
+    kChoiceSteps{"{} has the steps for this setting.", "Los pasos para este ajuste están en {}."},
     kCutsAreSafe{"With the advised change, those cuts leave one cluster.",
                  "Con el cambio aconsejado, esos cortes dejan un solo clúster."},
     kMeetsGoal{"With the advised change, the settings meet your goal.",
                "Con el cambio aconsejado, los ajustes cumplen su objetivo."},
     kSecondChange{
         "The change leaves the first risk above. To remove it, also change to {}, which needs {}.",
-        "El cambio no elimina el primer riesgo de arriba. Para eliminarlo, pase además a {}, lo que exige {}."},
-    kGetsWorseIn{"The price is that {}.", "El precio es que {}."};
+        "El cambio no elimina el primer riesgo de arriba. Para eliminarlo, pase además a {}, lo que exige {}."};
 constexpr Text kSameInMore{"The same can happen {}.", "Lo mismo puede ocurrir {}."},
+    kHuntFound{"Random cuts found this: {}, {}.", "Los cortes al azar han mostrado que, {}, {}."},
     kNeedsNoChange{"netsplit advises no change.", "netsplit no aconseja ningún cambio."},
     kRemediesAreOptional{"The remedies below are optional.", "Los remedios de abajo son opcionales."},
     kIsNewRisk{"The change adds this risk.", "El cambio añade este riesgo."};
 constexpr Text kRaisesLimit{"With {}, that limit is {}", "Con {}, ese límite es de {}"},
     kPreventsIt{"With {}, that does not happen", "Con {}, eso no ocurre"},
-    kEndsOtherwise{"With {}, the harm is smaller: {}.", "Con {}, el daño es menor: {}."},
-    kAtPrice{"{}, but {}.", "{}, pero {}."},
-    kAtNoPrice{"{}, and no tested fault gets worse.", "{}, y no empeora ningún fallo probado."},
-    kNoRemedy{"No tested setting prevents that.", "Ningún ajuste probado lo evita."},
-    kNoneInGoal{"No tested setting within your goal prevents that.",
-                "Ningún ajuste probado lo evita dentro de su objetivo."};
+    kEndsOtherwise{"With {}, the harm is smaller: {}", "Con {}, el daño es menor: {}"},
+    kAtPrice{"{}. The price: {}.", "{}. El precio: {}."},
+    kAtNoPrice{"{}, and no tested fault gets worse.", "{}, y no empeora ningún fallo probado."};
 
 /// By config::Rollout.
 constexpr Text kRolloutNouns[] = {{"no restart", "solo cambiar los ajustes"},
@@ -64,19 +62,18 @@ class AnswerMaker {
     add_opening();
     const std::optional<Risk> urgent = urgent_risk();
     if (urgent) add_urgent_remedy(*urgent);
-    else if (differs())
-      page_.summary = as_paragraph(
-          {gain(advice_.focus), second_change(), words_.main_times(advice_.focus, present_), loss()});
+    else if (differs()) add_change();
     else if (advice_.is_recommended() || present_) page_.summary = words_.main_times(advice_.focus);
     add_details();
-    add_risks(urgent);
+    if (!page_.is_choice) add_risks(urgent);
+    add_hunted_risks();
     if (!rows_.shown && !verdict_.faults.empty())
       rows_.shown = advice_.rows[*present_].cells[verdict_.faults.front()].worst;
     if (needs_no_change())
       page_.summary = as_paragraph(
           {words_(kNeedsNoChange), has_main_remedy_ ? words_(kRemediesAreOptional) : "", page_.summary});
     std::erase(page_.leads, "");
-    INVARIANT(page_.risks.size() <= kMostMainRisks, "an answer has few risks");
+    INVARIANT(!page_.is_choice || page_.fix.lines.empty(), "a choice has no lines to paste");
     return std::move(rows_);
   }
 
@@ -125,33 +122,46 @@ class AnswerMaker {
     add_remedy(row);
     page_.fix = page_.remedy_fixes.back();
     page_.remedy_fixes.pop_back();
-    page_.summary = as_paragraph({gain_in(row, risk.fault), words_.price(advice_.focus, row)});
+    page_.leads.push_back(words_(kUseChange, words_.difference(row)));
+    add_table({advice_.focus, row}, {risk.fault});
     rows_.shown = cell.worst;
   }
 
-  std::string gain_in(RowIndex row, FaultIndex fault) const {
-    const Assessment& after = advice_.rows[row];
-    if (study_.faults[fault].kind == FaultKind::pause && after.pause_doubling)
-      return words_(kPausesAreSafe, Wording::safe_limit(after));
-    if (const auto &now = after.cells[fault].worst,
-        &before = advice_.rows[present_.value_or(row)].cells[fault].worst;
-        now && before && now->lost && now->lost < before->lost)
-      return words_(kLosesLess, words_.condition(fault), Wording::at_most(now->lost),
-                    Wording::at_most(before->lost));
-    return words_(kWithChange, words_.consequence(after.cells[fault]), words_.condition(fault));
+  void add_change() {
+    page_.is_choice = price_of_choice(advice_).has_value();
+    add_table({*present_, advice_.focus}, verdict_.faults);
+    if (page_.is_choice) {
+      page_.summary = as_paragraph(
+          {words_(kNeedsNoChange),
+           study_.names.is_command_line() ? words_(kChoiceSteps, study_.names.of(Field::details)) : ""});
+      return;
+    }
+    if (advice_.is_review() && (advice_.is_recommended() || advice_.finding == Finding::untested))
+      page_.leads.push_back(as_paragraph(
+          {words_(
+               kUseChange,
+               subject_of(study_.system).change(focus_.candidate, advice_.rows[*present_].candidate, study_)),
+           gain(), second_change()}));
+    std::vector<std::string> limits = words_.limit_clauses(advice_.focus);
+    if (!limits.empty()) limits.front() = words_(kWithChange, limits.front());
+    page_.summary = as_sentences(limits);
   }
 
-  /// Says what becomes of the first harm of the verdict that the row makes better.
-  std::string gain(RowIndex row) const {
-    const Assessment &before = advice_.rows[*present_], &after = advice_.rows[row];
+  /// The list of risks names the harms that remain. A choice has no such list.
+  void add_table(const RowChange& change, const std::vector<FaultIndex>& first) {
+    rows_.change = change;
+    page_.costs = cost_table(advice_, change, first, page_.language);
+    if (!page_.is_choice)
+      std::erase_if(page_.costs, [](const Page::CostGroup& group) { return group.trend == Trend::same; });
+  }
+
+  /// Says what the change achieves beyond the rows of its table.
+  std::string gain() const {
+    const Assessment& before = advice_.rows[*present_];
     if (!review_.unsafe_cuts.empty()) return words_(kCutsAreSafe);
-    for (const FaultIndex f : verdict_.faults)
-      if (after.cells[f].worst && (after.cells[f].ending() < before.cells[f].ending() ||
-                                   after.pause_doubling > before.pause_doubling))
-        return as_paragraph({gain_in(row, f), after.cells[f].worst->lost == after.lost && after.lost
-                                                  ? ""
-                                                  : words_.lost_writes(row)});
-    return !before.missed.empty() && after.missed.empty() ? words_(kMeetsGoal) : "";
+    if (before.lost && focus_.lost) return words_(kThenLoses, Wording::at_most(focus_.lost));
+    if (before.lost) return as_paragraph({words_(kThenLosesNone), words_.loss_aside(advice_.focus)});
+    return !before.missed.empty() && focus_.missed.empty() ? words_(kMeetsGoal) : "";
   }
 
   /// The change may leave the restart that the verdict names first.
@@ -170,17 +180,9 @@ class AnswerMaker {
     return "";
   }
 
-  /// The worst fault that the change makes worse. The risks name those with a split brain or a loss.
-  std::string loss() const {
-    for (const FaultIndex f : worse_faults(advice_.rows[*present_], focus_, study_))
-      if (const Cell& cell = focus_.cells[f]; cell.ending() < Ending::degraded || is_common(advice_, f))
-        return words_(kGetsWorseIn, words_.worse_clause(*present_, advice_.focus, f));
-    return "";
-  }
-
   void add_details() {
     const std::string others = differs() ? words_.split_brains(*present_, verdict_.faults) : "";
-    page_.details = as_paragraph({page_.summary.empty() ? words_.main_times(advice_.focus) : "",
+    page_.details = as_paragraph({page_.summary.empty() && !differs() ? words_.main_times(advice_.focus) : "",
                                   words_.further_times(advice_.focus),
                                   others.empty() ? "" : words_(kOthersGive, others)});
   }
@@ -206,21 +208,19 @@ class AnswerMaker {
            focus_.pause_doubling;
   }
 
-  /// Each remedy comes with the first part of its price.
+  /// Each remedy comes with its price: the worst fault that gets worse, and the number of the others.
   std::string remedy_text(const Risk& risk) const {
-    if (!risk.remedy)
-      return advice_.is_searched ? words_(study_.goal.contains(Demand::failover) ? kNoneInGoal : kNoRemedy)
-                                 : "";
+    if (!risk.remedy) return advice_.is_searched ? words_.without_remedy(advice_.focus, risk.fault) : "";
     const Assessment& by = advice_.rows[*risk.remedy];
     const std::string name = words_.difference(*risk.remedy);
+    std::string effect = words_(kPreventsIt, name);
+    if (has_pause_limit(risk.fault) && by.pause_doubling)
+      effect = words_(kRaisesLimit, name, Wording::safe_limit(by));
+    else if (by.cells[risk.fault].ending() >= Ending::degraded)
+      effect = words_(kEndsOtherwise, name, words_.consequence(by.cells[risk.fault]));
     const std::vector<std::string> price = words_.price_clauses(advice_.focus, *risk.remedy);
-    const bool moves_limit = has_pause_limit(risk.fault) && by.pause_doubling;
-    if (!moves_limit && by.cells[risk.fault].ending() >= Ending::degraded)
-      return as_paragraph({words_(kEndsOtherwise, name, words_.consequence(by.cells[risk.fault])),
-                           price.empty() ? "" : words_(kGetsWorseIn, price.front())});
-    const std::string effect =
-        moves_limit ? words_(kRaisesLimit, name, Wording::safe_limit(by)) : words_(kPreventsIt, name);
-    return price.empty() ? words_(kAtNoPrice, effect) : words_(kAtPrice, effect, price.front());
+    return price.empty() ? words_(kAtNoPrice, effect)
+                         : words_(kAtPrice, effect, fmt::to_string(fmt::join(price, "; ")));
   }
 
   /// One sentence can stand for both risks.
@@ -228,7 +228,7 @@ class AnswerMaker {
     const auto kind = [&](const Risk& risk) {
       const Cell& cell = focus_.cells[risk.fault];
       return std::tuple(cell.ending(), cell.has_two_writers, risk.remedy, study_.faults[risk.fault].needs,
-                        has_pause_limit(risk.fault));
+                        study_.faults[risk.fault].is_only_risk, has_pause_limit(risk.fault));
     };
     return kind(one) == kind(other);
   }
@@ -255,30 +255,49 @@ class AnswerMaker {
     return risks;
   }
 
+  /// A split brain after a double fault has no place in the verdict, so it always has one in the list.
+  bool is_double_split(const Risk& risk) const {
+    return study_.faults[risk.fault].is_only_risk && focus_.cells[risk.fault].has_split_brain();
+  }
+
+  Page::Danger danger_of(const Risk& risk, const Risk* twin, bool is_shown) const {
+    const Cell& cell = focus_.cells[risk.fault];
+    const Cell& before = advice_.rows[present_.value_or(advice_.focus)].cells[risk.fault];
+    const bool is_new =
+        is_shown && (cell.ending() > before.ending() || (cell.awaits_repair && !before.awaits_repair));
+    return {
+        as_paragraph(
+            {as_sentences({words_.risk(advice_.focus, risk.fault)}),
+             twin == nullptr ? "" : words_(kSameInMore, words_.risk_parts(advice_.focus, twin->fault).first),
+             is_new ? words_(kIsNewRisk) : ""}),
+        remedy_text(risk)};
+  }
+
   void add_risks(const std::optional<Risk>& urgent) {
-    for (const UserText& cuts : advice_.hunted) {
-      const auto [when, what] = hunted_risk(advice_, cuts, page_.language);
-      page_.risks.push_back({as_sentences({fmt::format("{}, {}", when, what)}), words_(kNoRemedy)});
-    }
     std::vector<Risk> risks = listed_risks();
     std::erase_if(risks, [&](const Risk& risk) { return urgent && risk.remedy == urgent->remedy; });
-    const auto is_main = [&](const Risk& risk) { return !is_common(advice_, risk.fault) && !is_said(risk); };
+    const auto is_main = [&](const Risk& risk) {
+      return is_double_split(risk) || (!is_common(advice_, risk.fault) && !is_said(risk));
+    };
+    std::size_t counted = 0;
     for (auto risk = risks.begin(); risk != risks.end(); ++risk) {
       if (risk->remedy) add_remedy(*risk->remedy);
       const auto is_twin = [&](const Risk& other) { return is_main(other) && are_alike(*risk, other); };
-      const bool is_shown =
-          is_main(*risk) && page_.risks.size() < kMostMainRisks && std::none_of(risks.begin(), risk, is_twin);
+      const bool is_shown = is_main(*risk) && (counted < kMostMainRisks || is_double_split(*risk)) &&
+                            std::none_of(risks.begin(), risk, is_twin);
+      if (is_shown && !is_double_split(*risk)) ++counted;
       has_main_remedy_ = has_main_remedy_ || (is_shown && risk->remedy);
       const auto twin = is_shown ? std::find_if(std::next(risk), risks.end(), is_twin) : risks.end();
-      const bool is_new =
-          differs() && is_shown &&
-          focus_.cells[risk->fault].ending() > advice_.rows[*present_].cells[risk->fault].ending();
       (is_shown ? page_.risks : page_.further_risks)
-          .push_back(
-              {as_paragraph({as_sentences({words_.risk(advice_.focus, risk->fault)}),
-                             twin == risks.end() ? "" : words_(kSameInMore, words_.condition(twin->fault)),
-                             is_new ? words_(kIsNewRisk) : ""}),
-               remedy_text(*risk)});
+          .push_back(danger_of(*risk, twin == risks.end() ? nullptr : &*twin, is_shown));
+    }
+  }
+
+  void add_hunted_risks() {
+    for (const HuntedCuts& cuts : advice_.hunted) {
+      if (cuts.row != (page_.is_choice ? kOwnRow : advice_.focus)) continue;
+      const auto [when, what] = hunted_risk(advice_, cuts.title, page_.language);
+      page_.risks.push_back({words_(kHuntFound, when, what)});
     }
   }
 

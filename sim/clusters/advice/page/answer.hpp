@@ -1,6 +1,7 @@
 #pragma once
-// The top of a page: the verdict, the change, its gain and its price, and the risks that remain.
+// The top of a page: the verdict, the change with its table, and the risks that remain.
 
+#include "sim/clusters/advice/page/costs.hpp"
 #include "sim/clusters/advice/page/page.hpp"
 
 namespace netsplit::advice {
@@ -12,6 +13,8 @@ struct AnswerRows {
   std::vector<RowIndex> remedies{};
   /// The run that shows the first harm of the verdict.
   std::optional<Outcome> shown{};
+  /// The rows of Page::costs.
+  std::optional<RowChange> change{};
 };
 
 /// `present` is the row with the user's settings, if they are known.

@@ -14,10 +14,9 @@ using clusters::html_element;
 using clusters::html_text;
 using clusters::with_class;
 
-constexpr Text kMoreEntries{"{} more", "{} más"},
-    kAboutCells{
-        "A cell shows the worst ending, and in how many runs. Open it to repeat that run.",
-        "Cada celda muestra el peor final y en cuántas ejecuciones ocurrió. Ábrala para repetir esa ejecución."};
+constexpr Text kAboutCells{
+    "A cell shows the worst ending, and in how many runs. Open it to repeat that run.",
+    "Cada celda muestra el peor final y en cuántas ejecuciones ocurrió. Ábrala para repetir esa ejecución."};
 
 std::string column_name(const Page::Column& column) {
   return html_element("b", html_text(column.role)) + html_element("small", html_text(column.setting));
@@ -42,18 +41,13 @@ class PageHtml {
   explicit PageHtml(const Page& page) : page_(page) {}
 
   std::string body() const {
-    const bool has_changes = page_.main_columns > 1;
     std::string html = clusters::html_top(page_.verdict, page_.paragraphs(), page_.fields, page_.language) +
-                       with_class("section", "card panels", fix() + risks());
+                       costs() + with_class("section", "card panels", fix() + risks());
     if (!page_.fix.lines.empty())
       html += with_class("section", "card",
                          html_element("h2", html_text(page_.fix.steps_heading)) + steps(page_.fix));
     for (const Page::Bars& limit : page_.limits) html += bars(limit);
-    html += matrix() + with_class("section", "card panels",
-                                  (has_changes ? changes("better", kGetsBetter, page_.better) +
-                                                     changes("worse", kGetsWorse, page_.worse)
-                                               : "") +
-                                      options());
+    html += matrix() + with_class("section", "card panels", options());
     std::string folds;
     for (const Page::Fix& fix : page_.remedy_fixes)
       folds += html_element("details", html_element("summary", html_text(fix.heading)) + block_of(fix.lines) +
@@ -89,20 +83,31 @@ class PageHtml {
       (e < kShown ? html : folded) += with_class("div", "entry", entries[e]);
     if (!folded.empty())
       html += html_element("details",
-                           html_element("summary", words(kMoreEntries, entries.size() - kShown)) + folded);
+                           html_element("summary", words(kMoreRows, entries.size() - kShown)) + folded);
     return with_class("div", classes, html);
   }
 
-  std::string changes(std::string_view classes, const Text& title,
-                      const std::vector<Page::Change>& list) const {
-    std::vector<std::string> entries;
-    if (list.empty()) entries.push_back(words(kNothingChanges));
-    for (const Page::Change& change : list)
-      entries.push_back(
-          with_class("p", "fault", html_text(change.title)) +
-          with_class("p", "dim",
-                     html_text(change.before) + " → " + html_element("b", html_text(change.after))));
-    return panel(classes, title, entries);
+  std::string costs() const {
+    if (page_.costs.empty()) return "";
+    const auto cell = [](const Page::CostCell& one) {
+      return html_element("td", with_class("div", fmt::format("cell rank{}", static_cast<int>(one.rank)),
+                                           html_text(one.text)));
+    };
+    std::string rows;
+    for (const Page::CostGroup& group : page_.costs) {
+      rows += html_element("tr", html_element("th colspan=\"3\" class=\"fault\"", html_text(group.title)));
+      for (const Page::Cost& row : group.rows)
+        rows += html_element(
+            "tr", with_class("td", "fault", html_text(row.title)) + cell(row.now) + cell(row.changed));
+    }
+    std::string notes;
+    for (const std::string& note : page_.cost_notes()) notes += with_class("p", "dim", html_text(note));
+    const std::string head = html_element(
+        "tr", "<td></td>" + html_element("th", words(kCostsNow)) + html_element("th", words(kCostsChanged)));
+    return with_class("section", "card costs",
+                      html_element("h2", words(kCostsTitle)) +
+                          html_element("table", html_element("thead", head) + html_element("tbody", rows)) +
+                          notes);
   }
 
   static std::string risk_entries(const std::vector<Page::Danger>& dangers) {
@@ -207,7 +212,7 @@ class PageHtml {
     return with_class(
         "section", "card",
         card_head(format(page_.language, kSideBySide, faults), format(page_.language, kAboutCells)) +
-            table(open) + folded);
+            (open.empty() ? "" : table(open)) + folded);
   }
 
   const Page& page_;

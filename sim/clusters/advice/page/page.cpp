@@ -16,17 +16,14 @@ namespace {
 constexpr Text kAdviceKind{"Advice for a cluster", "Consejo para un clúster"};
 constexpr Text kYours{"Your settings", "Sus ajustes"}, kRecommendedRole{"Recommended", "Recomendados"},
     kClosestRole{"Closest", "Los más cercanos"}, kAlternativeRole{"Alternative", "Alternativa"};
-constexpr Text kUpTo{"up to {}", "hasta {}"}, kOver{"over {}", "más de {}"},
-    kPauseGivesHarm{"a pause gives {}", "una pausa da {}"},
-    kWriteTime{"a write takes", "una escritura tarda"}, kNever{"never", "nunca"},
-    kNotRun{"not run", "sin probar"}, kOutageOf{"outage: {}", "sin servicio: {}"};
+constexpr Text kUpTo{"up to {}", "hasta {}"}, kOver{"over {}", "más de {}"}, kNotRun{"not run", "sin probar"};
 constexpr Text kPauseQuestion{"How long may a member pause?", "¿Cuánto puede detenerse un miembro?"},
     kPauseCauses{
-        "Garbage collection, CPU throttling or a frozen machine. These limits have no margin",
-        "El recolector de basura, un límite de CPU o una máquina congelada. Estos límites no llevan margen"},
+        "Garbage collection, CPU throttling or a frozen machine. These limits have a margin",
+        "El recolector de basura, un límite de CPU o una máquina congelada. Estos límites llevan un margen"},
     kCutQuestion{"How long may a cut last?", "¿Cuánto puede durar un corte?"},
-    kCutCauses{"Over TCP, a cut lasts until the next retransmission. These limits have no margin",
-               "Con TCP, un corte dura hasta la siguiente retransmisión. Estos límites no llevan margen"},
+    kCutCauses{"Over TCP, a cut lasts until the next retransmission. These limits have a margin",
+               "Con TCP, un corte dura hasta la siguiente retransmisión. Estos límites llevan un margen"},
     kPinned{"your longest: {}", "su máximo: {}"}, kPinAssumed{"assumed: {}", "supuesto: {}"};
 constexpr Text kGroupBetter{"{0} {0:gets|get} better", "{0} {0:mejora|mejoran}"},
     kGroupWorse{"{0} {0:gets|get} worse", "{0} {0:empeora|empeoran}"},
@@ -47,10 +44,6 @@ constexpr Text kTestedOn{"Tested: {}.", "Probado: {}."}, kAssumedList{" Assumed:
         "La revisión de un archivo de ajustes prueba además cortes al azar, que aún pueden dividir el clúster."},
     kUnconfirmed{"Remedies need new runs, and none were made for these results.",
                  "Los remedios exigen ejecuciones nuevas, y no se ha hecho ninguna para estos resultados."};
-
-std::optional<double> seconds_of(const std::optional<Limit>& limit) {
-  return limit && limit->failure ? std::optional<double>(limit->passes) : std::nullopt;
-}
 
 std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& words, Language language) {
   std::vector<clusters::ReportField> fields;
@@ -130,7 +123,9 @@ class PageMaker {
     if (answer.shown) page_.watch = command_for(program_ + " gui", *answer.shown, advice_, prepared_);
     for (const RowIndex row : answer.remedies)
       if (std::ranges::count(columns_, row) == 0) columns_.push_back(row);
-    if (differs()) add_changes(advice_.rows[*present_]);
+    if (present_)
+      page_.cases = costs_json(advice_, answer.change.value_or(RowChange{*present_, *present_}), page_.costs,
+                               prepared_, page_.language);
     add_alternatives();
     add_bars({words_(kPauseQuestion), words_(kPauseCauses)}, Demand::pause);
     add_bars({words_(kCutQuestion), words_(kCutCauses)}, Demand::cut);
@@ -141,48 +136,6 @@ class PageMaker {
 
  private:
   bool differs() const { return present_ && *present_ != advice_.focus; }
-
-  /// A missing limit is the best one.
-  void add_limit(const std::string& title, const Text& form, std::optional<double> before,
-                 std::optional<double> after) {
-    constexpr double kEndless = 1e9;
-    const auto text = [&](std::optional<double> seconds) {
-      return seconds ? words_(form, Wording::at_least(seconds)) : words_(kNever);
-    };
-    if (const double gain = after.value_or(kEndless) - before.value_or(kEndless); std::fabs(gain) > 1)
-      (gain > 0 ? page_.better : page_.worse).push_back({title, text(before), text(after)});
-  }
-
-  void add_changes(const Assessment& own) {
-    constexpr double kLeastRestartSeconds = 60;
-    if (own.pause_doubling)
-      add_limit(words_(kPauseGivesHarm, words_.ending({.ending = Ending::unsafe_for_a_while})), kOver,
-                own.pause_doubling, focus_.pause_doubling);
-    if (own.writes_slower_than(focus_) || focus_.writes_slower_than(own))
-      (own.latency > focus_.latency ? page_.better : page_.worse)
-          .push_back({words_(kWriteTime), words_.latency(own), words_.latency(focus_)});
-    if (own.failover && focus_.failover && std::fabs(*own.failover - *focus_.failover) > kLeastDelay)
-      (own.failover > focus_.failover ? page_.better : page_.worse)
-          .push_back({words_(terms_.failover), words_(kUpTo, Wording::at_most(own.failover)),
-                      words_(kUpTo, Wording::at_most(focus_.failover))});
-    const auto add = [&](const std::vector<FaultIndex>& faults, std::vector<Page::Change>& changes) {
-      for (const FaultIndex f : faults)
-        // The limits speak for these pauses.
-        if (study_.faults[f].kind != FaultKind::pause || !own.pause_doubling)
-          changes.push_back({words_.title(f), words_.harm(own.cells[f]), words_.harm(focus_.cells[f])});
-    };
-    add(worse_faults(focus_, own, study_), page_.better);
-    add(worse_faults(own, focus_, study_), page_.worse);
-    for (const auto& [title, limit] :
-         {std::pair(terms_.pause_kept, &Limits::pause), std::pair(terms_.cut_kept, &Limits::cut)})
-      if (seconds_of(own.limits.*limit) && seconds_of(focus_.limits.*limit))
-        add_limit(words_(title), kUpTo, (own.limits.*limit)->stated, (focus_.limits.*limit)->stated);
-    for (const FaultIndex f : study_.faults.ids())
-      if (study_.faults[f].kind == FaultKind::restart && own.cells[f].worst &&
-          focus_.cells[f].outage > own.cells[f].outage + kLeastRestartSeconds)
-        page_.worse.push_back({words_(kOutageOf, words_.title(f)), Wording::at_most(own.cells[f].outage),
-                               Wording::at_most(focus_.cells[f].outage)});
-  }
 
   void add_alternatives() {
     constexpr std::size_t kMostColumns = 5;
@@ -215,22 +168,25 @@ class PageMaker {
   }
 
   /// The last stretch has no end yet.
-  std::vector<Page::Stretch> bar_of(const Limits& limits, Demand demand) const {
-    const std::optional<Limit>& kept = demand == Demand::pause ? limits.pause : limits.cut;
-    if (!seconds_of(kept)) return {};
-    const auto beyond = [&](const Limit& limit) {
+  std::vector<Page::Stretch> bar_of(const Assessment& row, Demand demand) const {
+    const std::optional<Limit>& kept = demand == Demand::pause ? row.limits.pause : row.limits.cut;
+    if (!kept || !kept->failure) return {};
+    const auto beyond = [&](const Limit& limit, int seconds) {
       const Rank rank = std::max(rank_of(limit.failure->ending), Rank::degraded);
       return Page::Stretch{
           rank, 0, rank > Rank::degraded ? words_.ending(*limit.failure) : words_(terms_.beyond_limit),
-          words_(kOver, Wording::at_least(limit.passes))};
+          words_(kOver, Wording::at_least(seconds))};
     };
     std::vector<Page::Stretch> bar{
-        {Rank::unharmed, kept->passes, words_.ending({}), words_(kUpTo, Wording::at_least(kept->passes))},
-        beyond(*kept)};
-    if (demand == Demand::cut || seconds_of(limits.doubling) <= seconds_of(kept)) return bar;
-    bar.back().until_seconds = limits.doubling->passes;
-    bar.back().range = fmt::format("{}–{} s", kept->passes, limits.doubling->passes);
-    bar.push_back(beyond(*limits.doubling));
+        {Rank::unharmed, kept->stated, words_.ending({}), words_(kUpTo, Wording::at_least(kept->stated))},
+        beyond(*kept, kept->stated)};
+    const std::optional<Limit>& doubling = row.limits.doubling;
+    if (demand == Demand::cut || !doubling || !doubling->failure) return bar;
+    const int safe = with_margin(doubling->passes);
+    if (safe <= kept->stated) return bar;
+    bar.back().until_seconds = safe;
+    bar.back().range = fmt::format("{}–{} s", kept->stated, safe);
+    bar.push_back(beyond(*doubling, safe));
     return bar;
   }
 
@@ -243,8 +199,7 @@ class PageMaker {
     }
     int last = 0;
     for (std::size_t c = 0; c < page_.main_columns; ++c)
-      for (const Page::Stretch& stretch :
-           bars.bars.emplace_back(bar_of(advice_.rows[columns_[c]].limits, demand)))
+      for (const Page::Stretch& stretch : bars.bars.emplace_back(bar_of(advice_.rows[columns_[c]], demand)))
         last = std::max(last, stretch.until_seconds);
     // The scale ends 30 % after the last limit, at a multiple of 10 s.
     bars.end_seconds =
@@ -274,20 +229,25 @@ class PageMaker {
     }
   }
 
+  /// The table of a change says the same in fewer rows, so it folds all groups.
   void add_matrix() {
-    const Assessment& own = advice_.rows[columns_.front()];
-    const std::vector<FaultIndex> better = worse_faults(focus_, own, study_),
-                                  worse = worse_faults(own, focus_, study_);
-    std::vector<FaultIndex> harmful, well;
-    for (const FaultIndex f : study_.faults.ids())
-      if (!study_.faults[f].is_aside && focus_.cells[f].worst && concerns(study_.faults[f], focus_, study_) &&
-          std::ranges::count(better, f) + std::ranges::count(worse, f) == 0)
-        (focus_.cells[f].ending() >= Ending::degraded ? harmful : well).push_back(f);
+    const std::vector<Comparison> cases = compare(advice_.rows[columns_.front()], focus_, study_);
+    std::vector<FaultIndex> better, worse, harmful, well;
+    for (const FaultIndex f : study_.faults.ids()) {
+      if (study_.faults[f].is_aside || !focus_.cells[f].worst || !concerns(study_.faults[f], focus_, study_))
+        continue;
+      Trend trend = Trend::same;
+      for (const Comparison& one : cases)
+        if (one.of.fault == f) trend = std::max(trend, one.trend());
+      if (trend != Trend::same) (trend == Trend::better ? better : worse).push_back(f);
+      else (focus_.cells[f].ending() >= Ending::degraded ? harmful : well).push_back(f);
+    }
     std::ranges::stable_sort(harmful, std::greater{}, [&](FaultIndex f) { return focus_.cells[f].ending(); });
-    add_group(kGroupBetter, better, false);
-    add_group(kGroupWorse, worse, false);
-    add_group(kGroupHarmful, harmful, !page_.matrix.empty());
-    add_group(kGroupWell, well, !page_.matrix.empty());
+    const auto is_folded = [&] { return !page_.costs.empty() || !page_.matrix.empty(); };
+    add_group(kGroupBetter, better, is_folded());
+    add_group(kGroupWorse, worse, is_folded());
+    add_group(kGroupHarmful, harmful, is_folded());
+    add_group(kGroupWell, well, is_folded());
   }
 
   void add_closing() {
@@ -342,6 +302,14 @@ std::string Page::verdict_text() const {
   std::string text;
   for (const Span& span : verdict) text += span.text;
   return text;
+}
+
+std::vector<std::string> Page::cost_notes() const {
+  std::vector<std::string> notes;
+  for (const CostGroup& group : costs)
+    for (const Cost& row : group.rows)
+      if (!row.note.empty()) notes.push_back(row.note);
+  return notes;
 }
 
 std::vector<std::string> Page::paragraphs() const {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/risks.hpp"
 #include "sim/clusters/report_page.hpp"
 
@@ -25,9 +26,26 @@ struct Page {
     std::string steps_heading{};
     std::vector<Step> steps{};
   };
-  /// From the user's settings to the recommended ones.
-  struct Change {
-    std::string title, before, after;
+  struct CostCell {
+    std::string text;
+    Rank rank = Rank::unharmed;
+  };
+  /// A row of the table of a change.
+  struct Cost {
+    std::string title;
+    CostCell now{}, changed{};
+    /// Empty for a limit, and for the cost of a commit.
+    std::vector<Case> cases{};
+    /// If the row stands for several cases, this footnote names them.
+    std::string note{};
+  };
+  struct CostGroup {
+    /// `same` stands for the harms that remain.
+    Trend trend = Trend::same;
+    std::string title;
+    std::vector<Cost> rows{};
+    /// A short answer has only the first so many rows.
+    std::size_t shown = 0;
   };
   /// A setting, and the sentences that speak against it.
   struct Option {
@@ -82,12 +100,16 @@ struct Page {
   std::vector<Span> verdict{};
   /// The paragraphs before the lines to paste.
   std::vector<std::string> leads{};
-  /// The gain and the price of the settings, and the further figures for the details.
+  /// The times and limits of the settings, and the further figures for the details.
   std::string summary{}, details{};
   std::vector<clusters::ReportField> fields{};
   Fix fix{};
-  std::vector<Change> better{}, worse{};
-  /// The risks that remain with the recommendation, the worst first: at most three main ones, and all others.
+  /// The change adds a single point of failure. It is then the first of `remedy_fixes`, and `fix` is empty.
+  bool is_choice = false;
+  /// Empty without a change. `cases` has the same as data, with the faults that do not change.
+  std::vector<CostGroup> costs{};
+  Json cases{};
+  /// The risks that remain with the recommendation, the worst first: the main ones, and all others.
   std::vector<Danger> risks{}, further_risks{};
   std::vector<Option> remedies{}, rejected{};
   /// The main ones come first: the user's settings if they differ, and then the recommended ones.
@@ -106,6 +128,7 @@ struct Page {
   std::vector<Fix> remedy_fixes{};
 
   std::string verdict_text() const;
+  std::vector<std::string> cost_notes() const;
   /// The leads and the summary.
   std::vector<std::string> paragraphs() const;
   /// The remedies, and then the other rejected settings.
@@ -113,12 +136,11 @@ struct Page {
 };
 
 // Headings that all layouts share.
-inline constexpr Text kGetsBetter{"What gets better", "Qué mejora"},
-    kGetsWorse{"What gets worse", "Qué empeora"},
-    kStillWrong{"What can still go wrong", "Qué puede fallar todavía"},
+inline constexpr Text kCostsTitle{"What the change does", "Qué efecto tiene el cambio"},
+    kCostsNow{"now", "ahora"}, kCostsChanged{"with the change", "con el cambio"},
+    kMoreRows{"{} more", "{} más"}, kStillWrong{"What can still go wrong", "Qué puede fallar todavía"},
     kOtherSettings{"What other settings cost", "Qué cuestan otros ajustes"},
     kFurtherRisks{"{0} further {0:risk|risks}", "{0} {0:riesgo|riesgos} más"},
-    kNothingChanges{"No tested fault.", "Ningún fallo probado."},
     kCopyLines{"Copy the lines", "Copiar las líneas"},
     kSideBySide{"{0} {0:fault|faults}, side by side", "{0} {0:fallo|fallos}, en paralelo"},
     kToApply{"To apply {}", "Para aplicar {}"},

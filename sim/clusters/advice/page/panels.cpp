@@ -8,11 +8,18 @@ namespace {
 
 Json column_heading(const Page::Column& column) { return {{"title", column.role}, {"text", column.setting}}; }
 
-Json changes_panel(const Text& title, const std::vector<Page::Change>& changes, Language language) {
-  Json panel{{"title", title.in(language)}};
-  if (changes.empty()) panel["notes"].push(kNothingChanges.in(language));
-  for (const Page::Change& change : changes)
-    panel["entries"].push({{"title", change.title}, {"text", change.before + " → " + change.after}});
+Json costs_panel(const Page& page) {
+  const auto cell = [](const Page::CostCell& one) {
+    return Json{{"rank", static_cast<int>(one.rank)}, {"text", one.text}};
+  };
+  Json panel{{"title", kCostsTitle.in(page.language)}, {"notes", page.cost_notes()}};
+  for (const Text& heading : {kCostsNow, kCostsChanged})
+    panel["columns"].push(Json::object().add("title", heading.in(page.language)));
+  for (const Page::CostGroup& group : page.costs) {
+    panel["rows"].push(Json::object().add("title", group.title));
+    for (const Page::Cost& row : group.rows)
+      panel["rows"].push({{"title", row.title}, {"cells", Json::array({cell(row.now), cell(row.changed)})}});
+  }
   return panel;
 }
 
@@ -29,11 +36,8 @@ Json risks_panel(const std::string& title, const std::vector<Page::Danger>& dang
   return panel;
 }
 
-Json comparisons_card(const Page& page) {
+Json options_card(const Page& page) {
   Json card = Json::array(), options{{"title", kOtherSettings.in(page.language)}};
-  if (page.main_columns > 1)
-    card.push(changes_panel(kGetsBetter, page.better, page.language))
-        .push(changes_panel(kGetsWorse, page.worse, page.language));
   for (const Page::Option& option : page.options())
     options["entries"].push({{"title", option.name}, {"text", option.price}});
   if (options.find("entries") != nullptr) card.push(options);
@@ -83,7 +87,7 @@ void add_matrix_panels(const Page& page, Json& report) {
     faults += group.rows.size();
     if (group.is_folded) report["folds"].push(folded);
   }
-  if (faults > 0)
+  if (open.find("rows") != nullptr)
     report["cards"].push(Json::array().push(open.add("title", format(page.language, kSideBySide, faults))));
 }
 
@@ -96,6 +100,7 @@ Json to_json(const Page& page) {
   if (!page.further_risks.empty())
     report["folds"].push(
         risks_panel(format(page.language, kFurtherRisks, page.further_risks.size()), page.further_risks));
+  if (!page.costs.empty()) report["cards"].push(Json::array().push(costs_panel(page)));
   report["cards"].push(first);
   if (!page.fix.lines.empty()) {
     Json steps{{"title", page.fix.steps_heading}};
@@ -105,7 +110,7 @@ Json to_json(const Page& page) {
   for (const Page::Bars& limit : page.limits)
     report["cards"].push(Json::array().push(bars_panel(limit, page)));
   add_matrix_panels(page, report);
-  report["cards"].push(comparisons_card(page));
+  report["cards"].push(options_card(page));
   for (const Page::Fix& fix : page.remedy_fixes) {
     Json fold{{"title", fix.heading}, {"lines", fix.lines}};
     fold["steps"].push({{"text", fix.steps_heading}});

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <span>
 
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/page/page.hpp"
@@ -29,6 +30,21 @@ std::string continued_lines(const std::string& command) {
   return text + line + "\n";
 }
 
+constexpr std::string_view kTie = "\u00a0";
+
+/// Ties each number to the next word, so that no line of a narrow cell ends before a unit.
+std::string with_tied_numbers(std::string text) {
+  for (std::size_t at = text.find(' ', 1); at != std::string::npos; at = text.find(' ', at + 1))
+    if (text[at - 1] >= '0' && text[at - 1] <= '9') text.replace(at, 1, kTie);
+  return text;
+}
+
+std::string without_ties(std::string text) {
+  for (std::size_t at = text.find(kTie); at != std::string::npos; at = text.find(kTie, at))
+    text.replace(at, kTie.size(), " ");
+  return text;
+}
+
 class PageText {
  public:
   PageText(const Page& page, bool colour) : page_(page), colour_(colour) {}
@@ -38,12 +54,15 @@ class PageText {
     for (const std::string& lead : page_.leads) opening += paragraph(lead);
     for (const std::string& text : page_.closing) closing += paragraph(text);
     std::vector<std::string> blocks{
-        opening, lines(page_.fix) + steps(page_.fix),
+        opening, costs(is_whole),
         paragraph(page_.summary) + risks(format(page_.language, kStillWrong), page_.risks)};
+    // The price of a change comes before its steps.
+    blocks.insert(page_.costs.empty() ? blocks.begin() + 1 : blocks.end(),
+                  lines(page_.fix) + steps(page_.fix));
     if (is_whole) {
       blocks.insert(blocks.end(), {risks(format(page_.language, kFurtherRisks, page_.further_risks.size()),
                                          page_.further_risks),
-                                   paragraph(page_.details), changes(), options()});
+                                   paragraph(page_.details), options()});
       for (const Page::Fix& fix : page_.remedy_fixes) blocks.push_back(lines(fix) + steps(fix));
     }
     blocks.push_back(closing + (is_whole ? command() : paragraph(page_.more)));
@@ -83,19 +102,24 @@ class PageText {
     return text;
   }
 
-  static std::string cell(const std::string& text) { return shorten(printable(text), 2 * kPageWidth); }
+  static std::string cell(const std::string& text) {
+    return with_tied_numbers(shorten(printable(text), 2 * kPageWidth));
+  }
 
-  std::string changes() const {
-    TextRows rows;
-    for (const auto& [title, list] :
-         {std::pair(kGetsBetter, &page_.better), std::pair(kGetsWorse, &page_.worse)}) {
-      if (!list->empty()) rows.push_back({format(page_.language, title)});
-      for (const Page::Change& change : *list)
-        rows.push_back({"  " + cell(change.title), change.before, change.after});
+  std::string costs(bool is_whole) const {
+    if (page_.costs.empty()) return "";
+    TextRows rows{{"", format(page_.language, kCostsNow), format(page_.language, kCostsChanged)}};
+    for (const Page::CostGroup& group : page_.costs) {
+      rows.push_back({group.title});
+      const std::size_t shown = is_whole ? group.rows.size() : group.shown;
+      for (const Page::Cost& row : std::span(group.rows).first(shown))
+        rows.push_back({"  " + cell(row.title), cell(row.now.text), cell(row.changed.text)});
+      if (shown < group.rows.size())
+        rows.push_back({"  " + format(page_.language, kMoreRows, group.rows.size() - shown)});
     }
-    if (!rows.empty())
-      rows.front().insert(rows.front().end(), {page_.columns[0].role, page_.columns[1].role});
-    return wrapped_table(rows);
+    std::string text = without_ties(wrapped_table(rows));
+    for (const std::string& note : page_.cost_notes()) text += paragraph(note);
+    return text;
   }
 
   std::string options() const {

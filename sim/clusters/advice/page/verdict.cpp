@@ -17,10 +17,10 @@ constexpr Text kNotSafe{"Not safe: {}, ", "No es seguro: {}, "},
 constexpr Text kAgainstManual{"Not safe: your settings break a rule of the program's manual.",
                               "No es seguro: sus ajustes incumplen una regla del manual del programa."},
     kItsReason{"{}.", "{}."};
-constexpr Text kSafeBelow{"Your settings are safe if no pause exceeds {}",
-                          "Sus ajustes son seguros si ninguna pausa supera los {}"},
-    kSafeAsTested{"Your settings are safe in the tested faults",
-                  "Sus ajustes son seguros con los fallos probados"},
+constexpr Text kSafeBelow{"Your settings are safe against single faults if no pause exceeds {}",
+                          "Sus ajustes son seguros ante fallos aislados si ninguna pausa supera los {}"},
+    kSafeAsTested{"Your settings are safe against the tested single faults",
+                  "Sus ajustes son seguros ante los fallos aislados que se han probado"},
     kUnsureBelow{"With the keys that were read, pauses must stay below {}",
                  "Con las claves leídas, las pausas deben durar menos de {}"},
     kUnsureAsTested{"With the keys that were read, no tested fault fails the review",
@@ -89,6 +89,7 @@ class VerdictMaker {
       add_harm(kNotSafe, hunted_risk(advice_, review_.unsafe_cuts, language_));
       reasons_.push_back(words_(kFoundByHunt));
     }
+    if (harms.split && is_stop_far_likelier(*harms.split)) add_single_point(kNotSafe);
     if (harms.split) add_fault(kNotSafe, *harms.split);
     // A warning usually explains why one fault stops the cluster.
     if (is_warned) add_single_point(kNotSafe);
@@ -102,7 +103,9 @@ class VerdictMaker {
     verdict_.restart = harms.restart;
     if (verdict_.spans.empty()) add_pass();
     else if (misses_goal()) reasons_.push_back(words_(kAlsoMissGoal, words_.missed(row_)));
-    if (own_.single_point && !own_.failover) reasons_.push_back(words_(terms.without_failover));
+    // With too few arbiters, Subject::needs() names the cause.
+    if (own_.single_point && !own_.failover && advice_.study.arbiters.size() != 1)
+      reasons_.push_back(words_(terms.without_failover));
     if (advice_.study.is_partial) reasons_.push_back(words_(kPartOnly));
     verdict_.reasons = as_paragraph(reasons_);
     return std::move(verdict_);
@@ -110,6 +113,15 @@ class VerdictMaker {
 
  private:
   bool misses_goal() const { return !own_.missed.empty() && rules_of(advice_.study).has_resolver; }
+
+  bool is_stop_far_likelier(FaultIndex split) const {
+    constexpr double kFarLikelier = 10;
+    const auto per_year = [&](FaultIndex f) {
+      return advice_.study.faults[f].per_year * own_.cells[f].share;
+    };
+    return own_.single_point && own_.single_point->fault != split &&
+           per_year(own_.single_point->fault) > kFarLikelier * per_year(split);
+  }
 
   /// The first harm is the verdict, and begins with `opening`.
   void add_harm(const Text& opening, const std::pair<std::string, std::string>& parts) {
@@ -130,10 +142,13 @@ class VerdictMaker {
     // The sentence about the operator has said it.
     if (own_.candidate.availability == Availability::needs_operator) return;
     const Cell& cell = own_.cells[fault];
-    const std::string when = words_.condition(fault);
-    const bool is_certain = cell.like_worst == cell.runs && cell.ending() == run.ending;
-    add_harm(opening, {own_.fragile_sizes.contains(0) ? when : words_(kWithSizes, when, run.members),
-                       subject_of(advice_.study.system).consequence(run, is_certain).in(language_)});
+    const Case one = cell.ending() == run.ending ? worst_case(own_, fault, advice_.study) : Case{fault};
+    const std::string when = words_.condition(one);
+    const bool is_certain =
+        cell.ending() == run.ending && cell.like_worst == result_of(own_, one, advice_.study).value().runs;
+    add_harm(opening,
+             {own_.fragile_sizes.contains(0) ? when : words_(kWithSizes, when, run.members),
+              subject_of(advice_.study.system).consequence(run, is_certain, advice_.study).in(language_)});
   }
 
   void add_pass() {
@@ -173,7 +188,9 @@ bool has_restart_risk(const Advice& advice, RowIndex row) {
 std::pair<std::string, std::string> hunted_risk(const Advice& advice, const UserText& cuts,
                                                 Language language) {
   return {format(language, kIfCuts, cuts),
-          subject_of(advice.study.system).consequence({.ending = Ending::unsafe_at_end}, false).in(language)};
+          subject_of(advice.study.system)
+              .consequence({.ending = Ending::unsafe_at_end}, false, advice.study)
+              .in(language)};
 }
 
 Verdict verdict_on(const Advice& advice, RowIndex row, Language language, const ReviewContext& review) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/risks.hpp"
 #include "sim/clusters/advice/search/limits.hpp"
 #include "sim/clusters/advice/subject.hpp"
@@ -119,6 +120,26 @@ Answer confirm(RunCache& cache, const Remedy& remedy, const Bound& bound) {
   return fails() ? Answer::no : Answer::yes;
 }
 
+/// Whether a run of `to` has more harm than the run of `from` with the same seed.
+bool has_worse_run(const RunCache& cache, RowIndex from, RowIndex to, FaultIndex fault) {
+  for (const TrialIndex trial : cache.trials_of(fault)) {
+    const std::vector<Outcome>&before = cache.runs(from, trial), &after = cache.runs(to, trial);
+    for (std::size_t run = 0; run < after.size(); ++run) {
+      const auto is_better = [&](const Outcome& other) { return has_more_harm(after[run], other); };
+      if (run < before.size() ? is_better(before[run]) : std::ranges::all_of(before, is_better)) return true;
+    }
+  }
+  return false;
+}
+
+/// Whether the fault ends alike with both rows, but `to` has a far longer outage with the same seeds.
+bool is_only_slower(RunCache& cache, RowIndex from, RowIndex to, FaultIndex fault) {
+  constexpr double kFarLonger = 1.5;
+  const auto both = compare(cache.row(from), cache.row(to), {fault}, cache.study());
+  return both && both->loss == Growth::outage && both->changed.runs == both->now.runs &&
+         waiting_time(both->changed.worst) > kFarLonger * waiting_time(both->now.worst);
+}
+
 /// Adds the first rival that new seeds confirm to Advice::remedies, if there is one.
 Progress find_remedy(RunCache& cache, RowIndex row, FaultIndex fault, const std::vector<RowIndex>& rivals) {
   const Ending harm = cache.row(row).cells[fault].ending();
@@ -155,20 +176,21 @@ bool find_remedies(RunCache& cache, RowIndex row) {
 bool find_price(RunCache& cache, RowIndex from, RowIndex to) {
   const FaultList faults = cache.faults_that([](const Fault& fault) { return !fault.is_aside; });
   if (!cache.need(to, faults, 1)) return false;
-  const auto compare = [&](FaultIndex f) {
-    const auto seems_worse = [&] {
-      const Cell &before = cache.row(from).cells[f], &after = cache.row(to).cells[f];
-      return after.ending() > before.ending() ||
-             (after.ending() == before.ending() && after.ending() >= Ending::degraded &&
-              after.like_worst * before.runs > before.like_worst * after.runs);
-    };
-    if ((seems_worse() || cache.row(from).cells[f].varies) && !cache.need(to, {f}, cache.seeds()))
-      return false;
-    if (!seems_worse() || (!cache.row(from).cells[f].varies && !cache.row(to).cells[f].varies)) return true;
-    const bool has_before = cache.need_runs(from, f, kVaryingRuns);
-    return cache.need_runs(to, f, kVaryingRuns) && has_before;
+  const auto settle = [&](FaultIndex f) {
+    const auto varies = [&](RowIndex row) { return cache.row(row).cells[f].varies; };
+    if (!has_worse_run(cache, from, to, f) && !varies(from)) return true;
+    const bool depends_on_phases = !rules_of(cache.study()).has_one_timeout;
+    if (!depends_on_phases && !varies(from) && is_only_slower(cache, from, to, f)) return true;
+    if (!cache.need(to, {f}, cache.seeds())) return false;
+    // Where chance decides, both rows need the same seeds, and enough of them.
+    if (!has_worse_run(cache, from, to, f) || !(varies(from) || varies(to) || depends_on_phases)) return true;
+    const TrialIndex first = cache.trials_of(f).front();
+    const std::size_t seeds = std::max({cache.runs(from, first).size(), cache.runs(to, first).size(),
+                                        cache.seeds_for(kVaryingRuns, cache.trials_of(f).size())});
+    const bool has_before = cache.need(from, {f}, seeds);
+    return cache.need(to, {f}, seeds) && has_before;
   };
-  return std::ranges::count_if(faults, compare) == std::ssize(faults);
+  return std::ranges::count_if(faults, settle) == std::ssize(faults);
 }
 
 }  // namespace netsplit::advice

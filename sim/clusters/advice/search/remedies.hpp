@@ -13,7 +13,7 @@ inline constexpr std::size_t kVaryingRuns = 20;
 
 /// Adds to Advice::remedies. Requires that the row has run the catalogue.
 bool find_remedies(RunCache& cache, RowIndex row);
-/// Makes the runs that worse_faults() needs to compare two rows.
+/// Makes the runs that compare() needs to find each fault that gets worse.
 bool find_price(RunCache& cache, RowIndex from, RowIndex to);
 
 }  // namespace netsplit::advice

@@ -1,0 +1,23 @@
+#pragma once
+// The table of a change: each fault with its result now, and with the change.
+
+#include "sim/clusters/advice/page/page.hpp"
+
+namespace netsplit::advice {
+
+/// A change from one row to another.
+struct RowChange {
+  RowIndex from{}, to{};
+};
+
+/// Returns the groups that have a row. Each fault that gets worse is among the shown rows. The faults of
+/// `first` lead their groups.
+std::vector<Page::CostGroup> cost_table(const Advice& advice, const RowChange& change,
+                                        const std::vector<FaultIndex>& first, Language language);
+
+/// Has an entry for each case, also for those that `groups` leave out. Without a change, `to` equals `from`.
+/// docs/reference/review.md lists the keys.
+Json costs_json(const Advice& advice, const RowChange& change, const std::vector<Page::CostGroup>& groups,
+                const batch::Prepared& prepared, Language language);
+
+}  // namespace netsplit::advice
