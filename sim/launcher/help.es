@@ -487,7 +487,9 @@ Describir el clúster
                           conserva
   --surge N               un despliegue añade N miembros. Por defecto, la cuarta
                           parte
-  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
+  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo.
+                          Eso se logra con un hook preStop, o con
+                          minReadySeconds en Kubernetes 1.34 o posterior
 
 Indicar su objetivo
   --failover MOMENTO      la instancia única o la base de datos debe volver a
@@ -632,7 +634,9 @@ Describir el clúster
                           conserva
   --surge N               un despliegue añade N miembros. Por defecto, la cuarta
                           parte
-  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
+  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo.
+                          Eso se logra con un hook preStop, o con
+                          minReadySeconds en Kubernetes 1.34 o posterior
 
 Indicar su objetivo
   --failover MOMENTO      la instancia única o la base de datos debe volver a
@@ -1015,7 +1019,9 @@ Describir el clúster
                           conserva
   --surge N               un despliegue añade N miembros. Por defecto, la cuarta
                           parte
-  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo
+  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo.
+                          Eso se logra con un hook preStop, o con
+                          minReadySeconds en Kubernetes 1.34 o posterior
 
 Solo sin archivo
   --system NOMBRE         postgres, repmgr o redis. Por defecto, pekko, que

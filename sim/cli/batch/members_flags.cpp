@@ -69,8 +69,8 @@ std::vector<Flag> cluster_flags() {
       {"--min-ready",
        "",
        "TIME",
-       {"a rollout waits this long after each ready pod",
-        "un despliegue espera este tiempo tras cada pod listo"}}};
+       {"a rollout waits this long after each ready pod. A preStop hook does that, and so does minReadySeconds on Kubernetes 1.34 or later",
+        "un despliegue espera este tiempo tras cada pod listo. Eso se logra con un hook preStop, o con minReadySeconds en Kubernetes 1.34 o posterior"}}};
 }
 
 std::vector<Flag> goal_flags() {

@@ -6,6 +6,7 @@
 
 #include "sim/clusters/config/akka_keys.hpp"
 #include "sim/clusters/config/database_settings.hpp"
+#include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/config/system_keys.hpp"
 
@@ -28,16 +29,32 @@ std::vector<Change> erlang_changes(const Parameters& to, const Parameters& from)
   std::vector<Change> changes;
   for (const auto& [parameter, value] : to.values) {
     if (value_in(from.values, parameter, "") == value) continue;
-    changes.push_back({parameter.substr(parameter.find('.') + 1),
-                       parameter == kTickTime ? value.substr(0, value.size() - 1) : value,
-                       parameter == "beam.dist-auto-connect" && value == "always"});
-    std::ranges::replace(changes.back().key, '-', '_');
+    Change change{parameter.substr(parameter.find('.') + 1), value,
+                  parameter == "beam.dist-auto-connect" && value == "always",
+                  value_in(from.values, parameter, default_of(parameter))};
+    std::ranges::replace(change.key, '-', '_');
+    if (parameter == kTickTime) {
+      change.value.pop_back();
+      change.former = fmt::to_string(from.seconds(kTickTime));
+    }
+    changes.push_back(std::move(change));
   }
   return changes;
 }
 
+std::vector<Change> database_changes(const Values& to, const Values& from) {
+  std::vector<Change> changes = database_changes_to(to, from);
+  const std::vector<Change> back = database_changes_to(from, to);
+  for (Change& change : changes)
+    // A required key has no value if the file that sets it was not named.
+    if (const auto old = std::ranges::find(back, change.key, &Change::key);
+        old != back.end() && !old->value.empty())
+      change.former = old->value;
+  return changes;
+}
+
 constexpr const char *kLeaseImplementation = "split-brain-resolver.lease-majority.lease-implementation",
-                     *kMinReadyKey = "minReadySeconds";
+                     *kPreStopKey = "preStop";
 
 void add_restart_changes(const Parameters& to, const Settings& from, std::vector<Change>& changes) {
   const std::string present = value_in(from.parameters.values, kDiscovery, from.discovery);
@@ -49,17 +66,19 @@ void add_restart_changes(const Parameters& to, const Settings& from, std::vector
     const std::string value = value_in(wanted.of_strategy, name, known.by_default());
     const bool wakes_up =
         now.strategy != wanted.strategy && std::ranges::count(from.no_effect, known.key, &KeyNote::key) > 0;
-    if (wakes_up || value != value_in(now.of_strategy, name, known.by_default()))
-      changes.push_back({std::string(known.key), value});
+    const std::string former = value_in(now.of_strategy, name, known.by_default());
+    if (wakes_up) changes.push_back({std::string(known.key), value});
+    else if (value != former)
+      changes.push_back({.key = std::string(known.key), .value = value, .former = former});
   }
-  if (to.seconds(kMinReady, 0) > from.parameters.seconds(kMinReady, 0))
-    changes.push_back({kMinReadyKey, fmt::to_string(to.seconds(kMinReady, 0))});
+  if (to.seconds(kPreStop, 0) > from.parameters.seconds(kPreStop, 0))
+    changes.push_back({kPreStopKey, fmt::to_string(to.seconds(kPreStop, 0))});
 }
 
 }  // namespace
 
 std::string Change::line(std::string_view root) const {
-  if (key == kMinReadyKey) return fmt::format("# StatefulSet: {}: {}", key, value);
+  if (key == kPreStopKey) return "# StatefulSet: " + text();
   const bool is_of_bootstrap = std::ranges::count(kBootstrapKeys, key, &AkkaKey::key) > 0;
   return fmt::format("{}.{}{} = {}", root, is_of_bootstrap ? "" : "cluster.", key, value);
 }
@@ -70,6 +89,7 @@ std::string Change::flag() const {
 
 std::string Change::text() const {
   if (key == kSeedNodes) return "Bootstrap (seed-nodes = [])";
+  if (key == kPreStopKey) return fmt::format("{}: sleep {}", key, value);
   if (removes_key) return key + " (unset)";
   return fmt::format("{} = {}", key.substr(key.rfind('.') + 1), value);
 }
@@ -104,7 +124,7 @@ std::vector<Parameters> single_resets(const Parameters& parameters, std::size_t 
 }
 
 std::vector<Change> changes_to(const Parameters& to, const Settings& from) {
-  if (from.product.is_database()) return database_changes_to(to.values, from.parameters.values);
+  if (from.product.is_database()) return database_changes(to.values, from.parameters.values);
   const Parameters& now = from.parameters;
   if (from.product.is_erlang()) return erlang_changes(to, now);
   std::vector<Change> changes;
@@ -123,8 +143,10 @@ std::vector<Change> changes_to(const Parameters& to, const Settings& from) {
     const bool wakes_up =
         known.kind != ValueKind::word && std::ranges::count(from.no_effect, known.key, &KeyNote::key) > 0 &&
         to.has_resolver() && (known.key.starts_with(of_strategy) || std::ranges::count(known.key, '.') == 1);
-    if (value(to) != value(now) || wakes_up)
-      changes.push_back({std::string(known.key), hocon_text(value(to))});
+    if (wakes_up) changes.push_back({std::string(known.key), hocon_text(value(to))});
+    else if (value(to) != value(now))
+      changes.push_back(
+          {.key = std::string(known.key), .value = hocon_text(value(to)), .former = hocon_text(value(now))});
   }
   if (to.strategy == "lease-majority" && now.strategy != to.strategy)
     changes.push_back(

@@ -1,6 +1,7 @@
 #pragma once
 // Proposes changes to a cluster's settings, and words them as lines of its settings file.
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,8 @@ struct Change {
   std::string key, value;
   /// The value is a default that the program has no word for, so the user must delete the key.
   bool removes_key = false;
+  /// The value that an undo restores. Nothing if netsplit does not know it.
+  std::optional<std::string> former{};
 
   /// "stable-after = 20s"
   std::string text() const;
@@ -29,7 +32,7 @@ Parameters with_strategy(Parameters parameters, const std::string& strategy);
 /// becomes a majority of the members.
 std::vector<Parameters> single_resets(const Parameters& parameters, std::size_t members);
 
-/// Returns the keys that turn the settings into `to`.
+/// Returns the keys that turn the settings into `to`, with their former values.
 std::vector<Change> changes_to(const Parameters& to, const Settings& from);
 /// The same in a few words, for a table.
 std::string changes_text(const Parameters& to, const Settings& from);

@@ -1,14 +1,17 @@
 #include "sim/clusters/config/procedure.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/clusters/config/known_keys.hpp"
 #include "sim/clusters/config/procedure_keys.hpp"
+#include "sim/scenario/problem.hpp"
 
 namespace netsplit::config {
 namespace {
@@ -21,69 +24,119 @@ using StepKind = ProcedureStep::Kind;
 constexpr Text kUnknownMaster{"{} Replace mymaster with your name for the primary.",
                               "{} Sustituya mymaster por el nombre que da al primario."};
 
-/// Null if the key declares no steps.
-const KeySteps* declaration_of(const Change& change, const Product& product) {
-  const Family family = product.is_database() ? product.family
-                        : product.is_erlang() ? Family::erlang
-                                              : Family::pekko;
-  const auto all = product.is_database() ? declared::database_steps() : declared::cluster_steps();
-  const auto found = std::ranges::find_if(all, [&](const KeySteps& one) {
-    return one.family == family && fits_pattern(change.key, one.key) &&
-           (one.value.empty() || one.value == change.value);
-  });
-  return found == all.end() ? nullptr : &*found;
+bool is_selected(declared::Selector selects, const Change& change, const Settings& files) {
+  return selects == nullptr || selects(change, files);
 }
 
-/// `name` fills the gap {0}.
-ProcedureStep step_from(const StepForm& form, std::span<const Change> changes, const std::string& name) {
-  const auto filled = [&](std::string_view list) {
-    std::vector<std::string> entries;
-    while (!list.empty()) {
-      const std::string_view entry = take_line(list);
-      for (const Change& change : changes)
-        if (std::string text = fmt::format(fmt::runtime(entry), name, change.key, change.value,
-                                           change.key.substr(change.key.rfind('.') + 1));
-            std::ranges::count(entries, text) == 0)
-          entries.push_back(std::move(text));
-    }
-    return entries;
-  };
-  return {form.kind, form.place, say(form.text, name, changes.front().key, changes.front().value),
-          filled(form.commands), filled(form.shows)};
+/// Null if the key declares no steps.
+const KeySteps* declaration_of(const Change& change, const Settings& files) {
+  const auto [family, all] = [&]() -> std::pair<Family, std::span<const KeySteps>> {
+    if (files.product.is_database()) return {files.product.family, declared::database_steps()};
+    if (files.product.is_erlang()) return {Family::erlang, declared::erlang_steps()};
+    return {Family::pekko, declared::cluster_steps()};
+  }();
+  for (const KeySteps& one : all)
+    if (one.family == family && fits_pattern(change.key, one.key) &&
+        (one.value.empty() || one.value == change.value) && is_selected(one.selects, change, files))
+      return &one;
+  return nullptr;
+}
+
+/// The values of the gaps, as StepForm numbers them.
+using Gaps = std::array<std::string, 7>;
+
+Gaps gaps_of(const Change& change, const Settings& files) {
+  const bool is_database = files.product.is_database();
+  std::string root = printable(files.root), file = printable(files.program_file);
+  if (root.empty()) root = is_database ? "mymaster" : files.product.root();
+  if (file.empty()) file = files.product.family == Family::repmgr ? "repmgr.conf" : "patroni.yml";
+  const std::string line = change.line(root);
+  return {is_database ? shell_word(root) : root,
+          change.key,
+          change.value,
+          change.key.substr(change.key.rfind('.') + 1),
+          change.former.value_or(""),
+          shell_file(file),
+          line.substr(0, line.find(" = "))};
+}
+
+std::string with_gaps_filled(std::string_view form, const Gaps& gaps) {
+  std::string text;
+  while (!form.empty()) {
+    const bool is_gap = form.size() >= 3 && form[0] == '{' && is_digit(form[1]) && form[2] == '}';
+    text += is_gap ? gaps.at(static_cast<std::size_t>(form[1] - '0')) : form.substr(0, 1);
+    form.remove_prefix(is_gap ? 3 : 1);
+  }
+  return text;
+}
+
+/// Fills each line of the list for each key, and leaves out repetitions.
+std::vector<std::string> entries_of(std::string_view list, const std::vector<Gaps>& keys) {
+  std::vector<std::string> entries;
+  while (!list.empty()) {
+    const std::string_view form = take_line(list);
+    for (const Gaps& gaps : keys)
+      if (std::string entry = with_gaps_filled(form, gaps); std::ranges::count(entries, entry) == 0)
+        entries.push_back(std::move(entry));
+  }
+  return entries;
 }
 
 void join_commands(ProcedureStep& step, std::string_view flag) {
   for (std::size_t c = 1; c < step.commands.size(); ++c)
-    step.commands.front() += step.commands[c].substr(step.commands[c].find(flag));
+    step.commands.front() += step.commands[c].substr(step.commands[c].rfind(flag));
   step.commands.resize(1);
 }
 
+/// Adds nothing if the form selects none of the changes.
+void add_step(const StepForm& form, std::span<const Change> changes, const Settings& files,
+              std::vector<ProcedureStep>& steps) {
+  std::vector<Gaps> keys;
+  for (const Change& change : changes)
+    if (is_selected(form.selects, change, files)) keys.push_back(gaps_of(change, files));
+  if (keys.empty()) return;
+  const Gaps& first = keys.front();
+  steps.push_back({form.kind, form.place,
+                   say(form.text, first[0], first[1], first[2], first[3], first[4], first[5]),
+                   entries_of(form.commands, keys), entries_of(form.shows, keys)});
+  if (!form.repeated_flag.empty()) join_commands(steps.back(), form.repeated_flag);
+}
+
 /// `changes` are in the order of their declarations.
-void add_steps(const Method& method, const std::vector<Change>& changes, const Product& product,
-               const std::string& name, std::vector<ProcedureStep>& steps) {
-  bool has_changed = false;
+std::vector<ProcedureStep> steps_of(const Method& method, std::vector<Change> changes,
+                                    const Settings& files) {
+  if (std::ranges::any_of(changes, [](const Change& change) { return !change.former; }))
+    for (Change& change : changes) change.former.reset();
+  std::vector<ProcedureStep> steps;
+  int changes_made = 0;
   for (const StepForm& form : method.steps) {
-    steps.push_back(step_from(form, changes, name));
-    if (form.kind != StepKind::change || std::exchange(has_changed, true)) continue;
-    if (!method.repeated_flag.empty()) join_commands(steps.back(), method.repeated_flag);
+    add_step(form, changes, files, steps);
+    if (form.kind != StepKind::change || ++changes_made != method.applying_changes) continue;
     for (const Change& change : changes)
-      for (const StepForm& own : declaration_of(change, product)->steps)
-        steps.push_back(step_from(own, {&change, 1}, name));
+      for (const StepForm& own : declaration_of(change, files)->steps)
+        add_step(own, {&change, 1}, files, steps);
   }
+  INVARIANT(changes_made >= method.applying_changes, "a method has a place for the steps of its keys");
+  return steps;
 }
 
 }  // namespace
 
 bool can_recommend(const std::vector<Change>& changes, const Product& product) {
+  const Settings files{product};
   return std::ranges::all_of(changes, [&](const Change& change) {
-    const KeySteps* const own = declaration_of(change, product);
+    const KeySteps* const own = declaration_of(change, files);
     return own != nullptr && own->since <= product.version;
   });
 }
 
 Procedure procedure_for(const std::vector<Change>& changes, const Product& product, std::string_view master) {
+  return procedure_from(changes, {.product = product, .root = std::string(master)});
+}
+
+Procedure procedure_from(const std::vector<Change>& changes, const Settings& files) {
   const auto declaration = [&](const Change& change) {
-    const KeySteps* const own = declaration_of(change, product);
+    const KeySteps* const own = declaration_of(change, files);
     INVARIANT(own != nullptr, "a recommended key declares its steps");
     return own;
   };
@@ -94,26 +147,29 @@ Procedure procedure_for(const std::vector<Change>& changes, const Product& produ
     };
     return std::ranges::any_of(changes, includes_it) ? own->included_in : own;
   };
-  const std::string name = product.is_database()
-                               ? shell_word(std::string(master.empty() ? "mymaster" : master))
-                               : std::string(product.root());
   std::vector<Change> left = changes;
   std::ranges::stable_sort(left, {}, declaration);
   Procedure procedure;
+  std::vector<ProcedureStep> undoing;
   while (!left.empty()) {
     const Method* const method = method_of(left.front());
     const auto others = std::stable_partition(left.begin(), left.end(),
                                               [&](const Change& one) { return method_of(one) == method; });
     procedure.rollout = std::max(procedure.rollout, method->rollout);
-    add_steps(*method, {left.begin(), others}, product, name, procedure.steps);
+    std::vector<ProcedureStep> own = steps_of(*method, {left.begin(), others}, files);
+    const auto undo = std::stable_partition(
+        own.begin(), own.end(), [](const ProcedureStep& step) { return step.kind != StepKind::undo; });
+    procedure.steps.insert(procedure.steps.end(), own.begin(), undo);
+    // A later method may rely on an earlier one, so it is undone first.
+    undoing.insert(undoing.begin(), undo, own.end());
     left.erase(left.begin(), others);
   }
+  std::ranges::stable_sort(procedure.steps, {},
+                           [](const ProcedureStep& step) { return step.kind != StepKind::condition; });
   if (const auto first = std::ranges::find(procedure.steps, StepPlace::each_sentinel, &ProcedureStep::place);
-      first != procedure.steps.end() && master.empty())
+      first != procedure.steps.end() && files.root.empty())
     first->text = say(kUnknownMaster, first->text);
-  std::ranges::stable_sort(procedure.steps, {}, [](const ProcedureStep& step) {
-    return std::pair(step.kind != StepKind::condition, step.kind == StepKind::undo);
-  });
+  procedure.steps.insert(procedure.steps.end(), undoing.begin(), undoing.end());
   return procedure;
 }
 

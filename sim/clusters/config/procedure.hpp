@@ -15,9 +15,9 @@ enum class Rollout : std::uint8_t { live, rolling_restart, full_restart };
 inline constexpr std::string_view kRollouts[] = {"live", "rolling-restart", "full-restart"};
 
 /// Where the operator carries a step out.
-enum class StepPlace : std::uint8_t { cluster, one_node, primary, each_server, each_sentinel };
-inline constexpr std::string_view kStepPlaces[] = {"cluster", "one-node", "primary", "each-server",
-                                                   "each-sentinel"};
+enum class StepPlace : std::uint8_t { cluster, one_node, primary, each_server, each_sentinel, each_replica };
+inline constexpr std::string_view kStepPlaces[] = {"cluster",     "one-node",      "primary",
+                                                   "each-server", "each-sentinel", "each-replica"};
 
 struct ProcedureStep {
   /// The operator must stop if a condition does not hold. A check may need some time until it holds.
@@ -25,7 +25,7 @@ struct ProcedureStep {
   Kind kind = Kind::change;
   StepPlace place = StepPlace::cluster;
   UserText text;
-  /// For a shell. With Erlang, for a remote shell of a node.
+  /// For a shell, unless the text names a remote shell of Erlang or Elixir, or lines of a settings file.
   std::vector<std::string> commands{};
   /// The output of the commands must contain each of these texts.
   std::vector<std::string> shows{};
@@ -45,5 +45,7 @@ bool can_recommend(const std::vector<Change>& changes, const Product& product);
 /// known.
 Procedure procedure_for(const std::vector<Change>& changes, const Product& product,
                         std::string_view master = {});
+/// The same for the cluster that these files describe. The commands name its files, and suit its shell.
+Procedure procedure_from(const std::vector<Change>& changes, const Settings& files);
 
 }  // namespace netsplit::config

@@ -1,58 +1,153 @@
-// How the keys of Akka, Pekko and Erlang are changed on a running cluster. Sources:
-// - Pekko: "Rolling Updates", "Split Brain Resolver", and JoinConfigCompatCheckCluster.scala.
-// - Erlang: the manuals of kernel and of net_kernel:set_net_ticktime.
+// How the keys of Akka and Pekko are changed on a running cluster. Sources:
+// - Pekko: "Rolling Updates", "Split Brain Resolver", JoinConfigCompatCheckCluster.scala, and the log lines
+// of
+//   ClusterDaemon.scala, SplitBrainResolver.scala and ActorSystem.scala.
+// - Kubernetes: "Container Lifecycle Hooks", and updateStatefulSet in stateful_set_control.go.
 
+#include "sim/clusters/config/akka_keys.hpp"
 #include "sim/clusters/config/procedure_keys.hpp"
 
 namespace netsplit::config::declared {
 namespace {
 
-// Akka and Pekko.
-
-constexpr StepForm kAllMembersUp{
-    kCheck,
-    kCluster,
-    {"GET /cluster/members must list all members as Up. Each member logs its strategy and stable-after after “SBR started”.",
-     "GET /cluster/members debe mostrar todos los miembros como Up. Cada miembro registra su estrategia y su stable-after tras «SBR started»."}};
+// A hook works on each version of Kubernetes. Only new pods have it, so the rollout that adds it waits by
+// hand.
 constexpr StepForm kWorkload[] = {
+    {kCondition,
+     kCluster,
+     {"A fast rollout at fixed addresses can run two singletons. Outside of Kubernetes, let each rollout wait {2} s after a member is Up, and skip the steps with kubectl.",
+      "Un despliegue rápido con direcciones fijas puede duplicar la instancia única. Fuera de Kubernetes, haga que cada despliegue espere {2} s desde que un miembro está Up, y omita los pasos con kubectl."}},
+    {kCondition,
+     kCluster,
+     {"The container must have the program sleep, and no preStop hook yet. Put your names into the first line.",
+      "El contenedor debe tener el programa sleep, y aún ningún hook preStop. Ponga sus nombres en la primera línea."},
+     R"(SET=my-statefulset CONTAINER=my-container
+kubectl exec "$SET-0" -c "$CONTAINER" -- sleep 1 && echo usable)",
+     "usable"},
     {kChange,
      kCluster,
-     {"A fast rollout at fixed addresses can run two singletons. On Kubernetes 1.25 or later, set spec.minReadySeconds of the StatefulSet to {2} now. This restarts no pod. Elsewhere, let each rollout wait {2} s after a member is Up.",
-      "Un despliegue rápido con direcciones fijas puede duplicar la instancia única. En Kubernetes 1.25 o posterior, ponga ya spec.minReadySeconds del StatefulSet a {2}. Esto no reinicia ningún pod. En otros entornos, haga que cada despliegue espere {2} s desde que un miembro está Up."}},
+     {"Let each pod sleep for {2} s before it stops, and lengthen its grace period by as much. The field partition keeps the present pods running. minReadySeconds can replace this hook only on Kubernetes 1.34 or later.",
+      "Haga que cada pod espere {2} s antes de parar, y alargue otro tanto su plazo de gracia. El campo partition mantiene en marcha los pods actuales. minReadySeconds solo puede sustituir a este hook en Kubernetes 1.34 o posterior."},
+     R"(GRACE=$(kubectl get statefulset "$SET" -o jsonpath='{..terminationGracePeriodSeconds}')
+PODS=$(kubectl get statefulset "$SET" -o jsonpath='{.spec.replicas}')
+kubectl patch statefulset "$SET" -p "spec: {updateStrategy: {rollingUpdate: {partition: $PODS}}, template: {spec: {terminationGracePeriodSeconds: $((GRACE + {2})), containers: [{name: $CONTAINER, lifecycle: {preStop: {exec: {command: [sleep, '{2}']}}}}]}}}")",
+     "patched"},
+    {kChange,
+     kCluster,
+     {"The present pods lack the hook, so replace them slowly. Then put the hook and the grace period into your manifest too.",
+      "Los pods actuales no tienen el hook, así que sustitúyalos despacio. Después ponga también el hook y el plazo de gracia en su manifiesto."},
+     R"(for n in $(seq $((PODS - 1)) -1 0); do kubectl patch statefulset "$SET" -p "spec: {updateStrategy: {rollingUpdate: {partition: $n}}}" && kubectl rollout status statefulset "$SET" && sleep {2} || break; done)"},
     {kCheck,
      kCluster,
-     {"On Kubernetes, kubectl get statefulset -o yaml must show the new value.",
-      "En Kubernetes, kubectl get statefulset -o yaml debe mostrar el valor nuevo."}},
+     {"Time a rollout. Each pod must be created at least {2} s after the pod with the next higher number became ready.",
+      "Cronometre un despliegue. Cada pod debe crearse al menos {2} s después de que estuviera listo el pod con el número siguiente."},
+     R"(kubectl rollout restart statefulset "$SET" && kubectl rollout status statefulset "$SET"
+kubectl get pods -o 'custom-columns=POD:.metadata.name,CREATED:.metadata.creationTimestamp,READY:.status.conditions[?(@.type=="Ready")].lastTransitionTime' | grep -E "^(POD|$SET-[0-9]+) ")"},
     {kUndo,
      kCluster,
-     {"On Kubernetes, set the former minReadySeconds again.",
-      "En Kubernetes, vuelva a poner el minReadySeconds anterior."}}};
+     {"Remove the hook, also from your manifest. This replaces the pods. The longer grace period can stay. SET and CONTAINER are as above.",
+      "Quite el hook, también de su manifiesto. Esto sustituye los pods. Puede conservar el plazo de gracia más largo. SET y CONTAINER son los de arriba."},
+     R"(kubectl patch statefulset "$SET" -p "spec: {updateStrategy: {rollingUpdate: {partition: 0}}, template: {spec: {containers: [{name: $CONTAINER, lifecycle: {preStop: null}}]}}}")",
+     "patched"}};
+
+/// The resolver logs the key's value when it starts. It starts only if it is the downing provider.
+bool is_logged_by_resolver(const Change& change, const Settings&) {
+  return change.key == kProviderKey || change.key == kStrategyKey ||
+         change.key == "split-brain-resolver.stable-after" ||
+         change.key == "split-brain-resolver.down-all-when-unstable";
+}
+bool needs_all_settings(const Change& change, const Settings& files) {
+  return !is_logged_by_resolver(change, files);
+}
+bool is_logged_as_json(const Change& change, const Settings& files) {
+  return needs_all_settings(change, files) && files.product.family != Family::akka_net;
+}
+bool is_logged_as_hocon(const Change& change, const Settings& files) {
+  return needs_all_settings(change, files) && files.product.family == Family::akka_net;
+}
+
+constexpr StepForm kLogAllSettings{
+    kCondition,
+    kCluster,
+    {"For the check, the new file also needs {0}.log-config-on-start = on. Each member then logs all its settings, with their passwords. Remove that key afterwards.",
+     "Para la comprobación, el archivo nuevo necesita también {0}.log-config-on-start = on. Cada miembro registra entonces todos sus ajustes, con sus contraseñas. Quite esa clave después."},
+    "",
+    "",
+    needs_all_settings};
+constexpr StepForm kResolverStarted{
+    kCheck,
+    kEachServer,
+    {"The resolver must log the new strategy and times. Replace member.log with the member's log at the level INFO.",
+     "El resolutor debe registrar la estrategia y los plazos nuevos. Sustituya member.log por el registro del miembro con el nivel INFO."},
+    "grep 'SBR started' member.log | tail -1",
+    "",
+    is_logged_by_resolver};
+// Several sections have keys of the same name, so the command puts the whole path before each value.
+constexpr StepForm kLoggedJson{
+    kCheck,
+    kEachServer,
+    {"The last line of each key must have its new value. Replace member.log with the member's log in plain text.",
+     "La última línea de cada clave debe tener su valor nuevo. Sustituya member.log por el registro del miembro en texto plano."},
+    R"(awk -F'"' '/^ +"/ {n = length($1); path[n] = path[n - 4] "." $2; print path[n] $3 $4}' member.log | grep -F -e '.{6} ')",
+    "",
+    is_logged_as_json,
+    " -e "};
+constexpr StepForm kLoggedHocon{
+    kCheck,
+    kEachServer,
+    {"In the logged settings, each changed key must have its new value.",
+     "En los ajustes registrados, cada clave cambiada debe tener su valor nuevo."},
+    "",
+    "",
+    is_logged_as_hocon};
+constexpr StepForm kFormerLines{
+    kUndo,
+    kCluster,
+    {"Repeat the restart with these former lines.", "Repita el reinicio con estas líneas anteriores."},
+    "{6} = {4}",
+    "",
+    has_former},
+    kFormerFile{kUndo,
+                kCluster,
+                {"Repeat the restart with the former file.", "Repita el reinicio con el archivo anterior."},
+                "",
+                "",
+                lacks_former};
+
 constexpr StepForm kMemberRollout[] = {
     {kCondition,
      kCluster,
      {"All members must be Up and reachable. Their settings differ until the last one has restarted, so a partition in that time is not covered.",
       "Todos los miembros deben estar Up y accesibles. Sus ajustes difieren hasta que se reinicie el último, así que una partición en ese tiempo no está cubierta."}},
+    kLogAllSettings,
     {kChange,
      kCluster,
-     {"Restart one member at a time with the new file, the oldest last. Stop each with SIGTERM, and wait until its successor is Up.",
-      "Reinicie los miembros de uno en uno con el archivo nuevo, el más antiguo al final. Pare cada uno con SIGTERM y espere a que su sucesor esté Up."}},
-    kAllMembersUp,
-    {kUndo,
-     kCluster,
-     {"Repeat the restart with the former file.", "Repita el reinicio con el archivo anterior."}}};
+     {"Restart one member at a time with the new file, the oldest last. Stop each with SIGTERM, and wait until the leader logs that it moves the successor “to [Up]”.",
+      "Reinicie los miembros de uno en uno con el archivo nuevo, el más antiguo al final. Pare cada uno con SIGTERM y espere a que el líder registre que pasa a su sucesor «to [Up]»."}},
+    kResolverStarted,
+    kLoggedJson,
+    kLoggedHocon,
+    kFormerLines,
+    kFormerFile};
 constexpr StepForm kMemberRestart[] = {
     {kCondition,
      kCluster,
      {"The service can be down for the restart. Data that is only in memory is lost. With Cluster Bootstrap, new-cluster-enabled must not be off.",
       "El servicio puede estar parado durante el reinicio. Se pierden los datos que solo estén en memoria. Con Cluster Bootstrap, new-cluster-enabled no debe valer off."}},
+    kLogAllSettings,
     {kChange,
      kCluster,
      {"Stop all members, and only then start them with the new file. Do not use a rolling update: old and new members would follow different rules, or refuse each other.",
       "Pare todos los miembros, y solo entonces arránquelos con el archivo nuevo. No use un despliegue gradual: los miembros antiguos y los nuevos seguirían reglas distintas, o se rechazarían entre sí."}},
-    kAllMembersUp,
-    {kUndo,
+    {kCheck,
      kCluster,
-     {"Repeat the restart with the former file.", "Repita el reinicio con el archivo anterior."}}};
+     {"Only one member may log “JOINING itself”. The leader must log that it moves each member “to [Up]”.",
+      "Solo un miembro puede registrar «JOINING itself». El líder debe registrar que pasa a cada miembro «to [Up]»."}},
+    kResolverStarted,
+    kLoggedJson,
+    kLoggedHocon,
+    kFormerLines,
+    kFormerFile};
 constexpr StepForm kOfProvider[] = {
     {kCondition,
      kCluster,
@@ -89,61 +184,12 @@ constexpr StepForm kOfContactPoints[] = {
      {"At least {2} members must start together, or no cluster forms.",
       "Deben arrancar juntos al menos {2} miembros, o no se formará el clúster."}}};
 
-// Erlang.
-
-constexpr StepForm kTickTimeSteps[] = {
-    {kCondition,
-     kOneNode,
-     {"In a remote shell, this must list all other nodes. Nodes with different tick times disconnect each other, so a rolling restart fails.",
-      "En una consola remota, esto debe listar todos los demás nodos. Los nodos con distinto net_ticktime se desconectan entre sí, así que un reinicio gradual falla."},
-     "nodes(connected)."},
-    {kBackup,
-     kOneNode,
-     {"Note the present value.", "Anote el valor actual."},
-     "net_kernel:get_net_ticktime()."},
-    {kChange,
-     kOneNode,
-     {"Change all nodes in one call. They keep their connections.",
-      "Cambie todos los nodos en una sola llamada. Conservan sus conexiones."},
-     "rpc:multicall([node() | nodes(connected)], net_kernel, set_net_ticktime, [{2}]).",
-     "change_initiated"},
-    {kChange,
-     kEachServer,
-     {"Before any node restarts, write -kernel net_ticktime {2} into its vm.args, or change the file that sets the key.",
-      "Antes de que se reinicie ningún nodo, escriba -kernel net_ticktime {2} en su vm.args, o cambie el archivo que define la clave."}},
-    {kCheck,
-     kOneNode,
-     {"After 60 s, each node must answer {2}.", "Pasados 60 s, cada nodo debe responder {2}."},
-     "[{{N, rpc:call(N, net_kernel, get_net_ticktime, [])}} || N <- [node() | nodes(connected)]]."},
-    {kUndo,
-     kOneNode,
-     {"Wait until the 60 s have passed, because a node refuses another change before. Then repeat these steps with the noted value.",
-      "Espere a que pasen los 60 s, porque antes los nodos rechazan otro cambio. Después repita estos pasos con el valor anotado."}}};
-constexpr StepForm kNodeRollout[] = {
-    kKeepFile,
-    {kChange,
-     kEachServer,
-     {"Remove {1} from the file, and restart one node at a time.",
-      "Quite {1} del archivo y reinicie los nodos de uno en uno."}},
-    {kCheck,
-     kEachServer,
-     {"Ask the node in a remote shell.", "Consulte al nodo en una consola remota."},
-     "application:get_env(kernel, {1}).",
-     "undefined"},
-    kRestoreFile};
-constexpr StepForm kOfAutoConnect[] = {
-    {kCondition,
-     kCluster,
-     {"Without dist_auto_connect, the sides of a partition reconnect by themselves. Your application must be able to merge them.",
-      "Sin dist_auto_connect, los lados de una partición se reconectan solos. Su aplicación debe ser capaz de fusionarlos."}}};
-
-constexpr Method kInWorkload{Rollout::live, kWorkload},
+constexpr Method kInWorkload{Rollout::rolling_restart, kWorkload},
     kByMemberRestart{Rollout::full_restart, kMemberRestart},
-    kByMemberRollout{Rollout::rolling_restart, kMemberRollout, "", &kByMemberRestart},
-    kByTickTime{Rollout::live, kTickTimeSteps}, kByNodeRollout{Rollout::rolling_restart, kNodeRollout};
+    kByMemberRollout{Rollout::rolling_restart, kMemberRollout, &kByMemberRestart};
 
 constexpr KeySteps kClusterSteps[] = {
-    {Family::pekko, "minReadySeconds", "", &kInWorkload},
+    {Family::pekko, "preStop", "", &kInWorkload},
     {Family::pekko, "downing-provider-class", "", &kByMemberRestart, kOfProvider},
     {Family::pekko, "split-brain-resolver.active-strategy", "", &kByMemberRestart},
     {Family::pekko, "split-brain-resolver.*.role", "", &kByMemberRestart, kOfRole},
@@ -169,9 +215,7 @@ constexpr KeySteps kClusterSteps[] = {
     {Family::pekko, "prune-gossip-tombstones-after", "", &kByMemberRollout},
     {Family::pekko, "*.bootstrap.new-cluster-enabled", "off", &kByMemberRollout, kOfNoNewCluster},
     {Family::pekko, "*.required-contact-point-nr", "", &kByMemberRollout, kOfContactPoints},
-    {Family::pekko, "management.cluster.bootstrap.*", "", &kByMemberRollout},
-    {Family::erlang, "net_ticktime", "", &kByTickTime},
-    {Family::erlang, "dist_auto_connect", "always", &kByNodeRollout, kOfAutoConnect}};
+    {Family::pekko, "management.cluster.bootstrap.*", "", &kByMemberRollout}};
 
 }  // namespace
 

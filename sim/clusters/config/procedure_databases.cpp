@@ -1,6 +1,6 @@
 // How the keys of Patroni, repmgr, Redis and Sentinel are changed on a running cluster. Sources:
 // - Patroni 4.0: "Dynamic Configuration Settings", "Replication modes", "DCS Failsafe Mode", "Watchdog
-// support".
+// support", do_POST_failsafe in api.py, and watchdog/base.py.
 // - repmgr 5.5: "Applying configuration changes to repmgrd".
 // - Redis 8.0: redis.conf and sentinel.c.
 
@@ -10,47 +10,94 @@
 namespace netsplit::config::declared {
 namespace {
 
+constexpr StepForm kKeepFile{
+    kBackup,
+    kEachServer,
+    {"Keep a copy of the file. If its path there is not {5}, change that in each command.",
+     "Guarde una copia del archivo. Si su ruta allí no es {5}, cámbiela en cada orden."},
+    "cp -p {5} {5}.before"};
+
 // Patroni.
 
 constexpr StepForm kPatroniStore[] = {
     {kCondition,
      kOneNode,
-     {"The cluster must have a leader, and all replicas must follow it. If a Kubernetes operator manages it, change its manifest instead, because it overwrites an edit.",
-      "El clúster debe tener un líder, y todas las réplicas deben seguirlo. Si lo gestiona un operador de Kubernetes, cambie su manifiesto, porque sobrescribe cualquier edición."},
-     "patronictl list",
+     {"The cluster must have a leader, and all replicas must follow it. If a Kubernetes operator manages it, change its manifest instead, because it overwrites an edit. If the path of Patroni's file there is not {5}, change that in each command.",
+      "El clúster debe tener un líder, y todas las réplicas deben seguirlo. Si lo gestiona un operador de Kubernetes, cambie su manifiesto, porque sobrescribe cualquier edición. Si la ruta del archivo de Patroni allí no es {5}, cámbiela en cada orden."},
+     "patronictl -c {5} list",
      "Leader"},
     {kBackup,
      kOneNode,
      {"Save the present settings.", "Guarde los ajustes actuales."},
-     "patronictl show-config > before.yml"},
+     "patronictl -c {5} show-config > before.yml"},
+    // Patroni checks its timers after each edit, so one command must change all keys.
     {kChange,
      kOneNode,
      {"Write the new ones into the store. An edit of bootstrap.dcs has no effect.",
       "Escriba los nuevos en el almacén. Editar bootstrap.dcs no tiene efecto."},
-     "patronictl edit-config --force -s {1}={2}"},
+     "patronictl -c {5} edit-config --force -s {1}={2}",
+     "",
+     nullptr,
+     " -s "},
     {kCheck,
      kOneNode,
      {"Read the settings again.", "Vuelva a leer los ajustes."},
-     "patronictl show-config",
+     "patronictl -c {5} show-config",
      "{3}: {2}"},
     {kUndo,
      kOneNode,
      {"Put the saved settings back.", "Restaure los ajustes guardados."},
-     "patronictl edit-config --force --replace before.yml"}};
+     "patronictl -c {5} edit-config --force --replace before.yml"}};
 
+constexpr StepForm kStillLeads{kCheck,
+                               kOneNode,
+                               {"Wait for two loops. The cluster must still have its leader.",
+                                "Espere dos ciclos. El clúster debe conservar su líder."},
+                               "patronictl -c {5} list",
+                               "Leader"};
 constexpr StepForm kPatroniFile[] = {
     kKeepFile,
     {kChange,
      kEachServer,
-     {"Add the lines for patroni.yml, on the replicas first. Then send SIGHUP to Patroni, as systemctl reload patroni does.",
-      "Añada las líneas de patroni.yml, primero en las réplicas. Después envíe SIGHUP a Patroni, como hace systemctl reload patroni."}},
-    {kCheck,
+     {"Add the lines for patroni.yml, on the replicas first. Then reload Patroni. Without systemd, send it SIGHUP.",
+      "Añada las líneas de patroni.yml, primero en las réplicas. Después recargue Patroni. Sin systemd, envíele SIGHUP."},
+     "systemctl reload patroni"},
+    kStillLeads,
+    {kUndo,
+     kEachServer,
+     {"Put the copy back, and reload Patroni.", "Restaure la copia y recargue Patroni."},
+     "cp -p {5}.before {5}\nsystemctl reload patroni"}};
+
+// A Patroni that has once failed to open the device, or had the mode off, keeps a dummy until it restarts.
+constexpr StepForm kPatroniRestart[] = {
+    kKeepFile,
+    {kChange,
      kOneNode,
-     {"Wait for two loops. The cluster must still have its leader.",
-      "Espere dos ciclos. El clúster debe conservar su líder."},
-     "patronictl list",
-     "Leader"},
-    kRestoreFile};
+     {"Pause the cluster, so that PostgreSQL keeps running while Patroni restarts. There is no failover in the pause.",
+      "Ponga el clúster en pausa, para que PostgreSQL siga en marcha mientras se reinicia Patroni. Durante la pausa no hay relevos."},
+     "patronictl -c {5} pause --wait",
+     "paused"},
+    {kChange,
+     kEachServer,
+     {"Add the lines for patroni.yml, and restart Patroni. Do not just reload it: a leader that began without the device would then stop its PostgreSQL.",
+      "Añada las líneas de patroni.yml y reinicie Patroni. No basta con recargarlo: un líder que empezó sin el dispositivo pararía entonces su PostgreSQL."},
+     "systemctl restart patroni"},
+    {kChange,
+     kOneNode,
+     {"End the pause.", "Termine la pausa."},
+     "patronictl -c {5} resume --wait",
+     "resumed"},
+    kStillLeads,
+    {kCheck,
+     kPrimary,
+     {"Patroni must have activated the watchdog. From now on, a frozen Patroni resets its host.",
+      "Patroni debe haber activado el watchdog. Desde ahora, un Patroni congelado reinicia su máquina."},
+     "journalctl -u patroni --since -10min | grep -i watchdog",
+     "activated with"},
+    {kUndo,
+     kEachServer,
+     {"Put the copy back, and reload Patroni.", "Restaure la copia y recargue Patroni."},
+     "cp -p {5}.before {5}\nsystemctl reload patroni"}};
 
 constexpr StepForm kWaitsForReplica{
     kCondition,
@@ -61,7 +108,7 @@ constexpr StepForm kWaitsForReplica{
 constexpr Text kAwaitSynchronous{"Wait for two loops, until a replica is synchronous.",
                                  "Espere dos ciclos, hasta que una réplica sea síncrona."};
 constexpr StepForm kOfSynchronousMode[] = {
-    kWaitsForReplica, {kCheck, kOneNode, kAwaitSynchronous, "patronictl list", "Sync Standby"}};
+    kWaitsForReplica, {kCheck, kOneNode, kAwaitSynchronous, "patronictl -c {5} list", "Sync Standby"}};
 constexpr StepForm kOfQuorum[] = {
     {kCondition,
      kEachServer,
@@ -69,22 +116,42 @@ constexpr StepForm kOfQuorum[] = {
       "synchronous_mode: quorum necesita Patroni 4.0 o posterior. Una versión anterior lo entiende como false y pierde escrituras. En ese caso use synchronous_mode: true."},
      "patroni --version"},
     kWaitsForReplica,
-    {kCheck, kOneNode, kAwaitSynchronous, "patronictl list", "Quorum Standby"}};
+    {kCheck, kOneNode, kAwaitSynchronous, "patronictl -c {5} list", "Quorum Standby"}};
 constexpr StepForm kOfStrictMode[] = {
     {kCondition,
      kCluster,
      {"With synchronous_mode_strict, all writes stop while no replica follows. Your application must accept that.",
       "Con synchronous_mode_strict, las escrituras se detienen mientras no haya ninguna réplica. Su aplicación debe admitirlo."}}};
-constexpr StepForm kOfNodeCount[] = {{kCondition,
-                                      kCluster,
-                                      {"synchronous_node_count needs Patroni 2.0 or later.",
-                                       "synchronous_node_count necesita Patroni 2.0 o posterior."}}};
+constexpr StepForm kOfNodeCount[] = {
+    {kCondition,
+     kEachServer,
+     {"synchronous_node_count needs Patroni 2.0 or later.",
+      "synchronous_node_count necesita Patroni 2.0 o posterior."},
+     "patroni --version"},
+    {kCheck,
+     kPrimary,
+     {"Wait for two loops. PostgreSQL must then wait for {2} {2:replica|replicas}.",
+      "Espere dos ciclos. PostgreSQL debe esperar entonces a {2} {2:réplica|réplicas}."},
+     "psql -Atc 'SHOW synchronous_standby_names'"}};
+/// Patroni checks the allowlist, the certificate and the password before it looks at the mode or the body. It
+/// then answers an empty POST with 502 if failsafe_mode is off, and with 411 if it is on. Neither has an
+/// effect. Before version 3.0, it answers 501.
+constexpr std::string_view kPostToAll =
+    R"(curl -s http://localhost:8008/cluster | grep -o 'http[^"]*/patroni' | sed 's/patroni$/failsafe/' > urls.txt
+xargs -n1 curl -s -X POST -o /dev/null -w '%{http_code} %{url_effective}\n' < urls.txt | awk '{print} /^(502|411)/ {n++} END {if (n && n == NR) print "all allowed"}')";
 constexpr StepForm kOfFailsafe[] = {
     {kCondition,
      kEachServer,
-     {"failsafe_mode needs Patroni 3.0 or later. Each server must reach the REST API of all others.",
-      "failsafe_mode necesita Patroni 3.0 o posterior. Cada servidor debe alcanzar la API REST de todos los demás."},
-     "patroni --version"}};
+     {"failsafe_mode needs Patroni 3.0 or later, and each server must be allowed to POST to all others. Replace localhost:8008 with the server's REST API, and give curl its password or certificates. 403 means that restapi.allowlist or TLS refuses this server.",
+      "failsafe_mode necesita Patroni 3.0 o posterior, y cada servidor debe poder enviar un POST a todos los demás. Sustituya localhost:8008 por la API REST del servidor, y dé a curl su contraseña o sus certificados. Un 403 indica que restapi.allowlist o TLS rechaza a este servidor."},
+     kPostToAll,
+     "all allowed"},
+    {kCheck,
+     kEachServer,
+     {"Wait for two loops. Each server must then know all members that a leader would ask.",
+      "Espere dos ciclos. Cada servidor debe conocer entonces todos los miembros a los que preguntaría un líder."},
+     "curl -s http://localhost:8008/failsafe",
+     "/patroni"}};
 constexpr StepForm kOfRewind[] = {
     {kCondition,
      kPrimary,
@@ -108,29 +175,70 @@ constexpr StepForm kOfWatchdog[] = {
      {"Patroni's user must be able to open /dev/watchdog. Without it, Patroni stops the primary, and no server leads again. On a host, load the module softdog at each boot, and give the device to that user. A container usually has none: use the synchronous mode there.",
       "El usuario de Patroni debe poder abrir /dev/watchdog. Si no puede, Patroni para el primario y ningún servidor vuelve a ser líder. En una máquina, cargue el módulo softdog en cada arranque y asigne el dispositivo a ese usuario. Un contenedor no suele tenerlo: use ahí el modo síncrono."},
      "test -c /dev/watchdog && test -w /dev/watchdog && echo usable",
-     "usable"},
-    {kCheck,
-     kPrimary,
-     {"Patroni's log must say that the watchdog was activated. From now on, a frozen Patroni resets its host.",
-      "El registro de Patroni debe decir que ha activado el watchdog. Desde ahora, un Patroni congelado reinicia su máquina."}}};
+     "usable"}};
 
-// repmgr.
+// repmgr. Debian's service has no `reload`.
 
 constexpr StepForm kRepmgrFile[] = {
     kKeepFile,
     {kChange,
      kEachServer,
-     {"Put the lines into repmgr.conf, also on a witness. Then send SIGHUP to repmgrd, as systemctl reload repmgrd does.",
-      "Ponga las líneas en repmgr.conf, también en un testigo. Después envíe SIGHUP a repmgrd, como hace systemctl reload repmgrd."}},
+     {"Put the lines into repmgr.conf, also on a witness. Then send SIGHUP to repmgrd. Its service may have another name.",
+      "Ponga las líneas en repmgr.conf, también en un testigo. Después envíe SIGHUP a repmgrd. Su servicio puede tener otro nombre."},
+     "systemctl kill -s HUP repmgrd"},
     {kCheck,
      kEachServer,
-     {"The log of repmgrd must list each key as changed.",
-      "El registro de repmgrd debe indicar que cada clave ha cambiado."}},
-    kRestoreFile};
-constexpr StepForm kOfAutomatic[] = {{kCondition,
-                                      kEachServer,
-                                      {"repmgr.conf must have a promote_command and a follow_command.",
-                                       "repmgr.conf debe tener promote_command y follow_command."}}};
+     {"repmgrd must have logged each change. Replace repmgrd.log with its log at the level INFO.",
+      "repmgrd debe haber registrado cada cambio. Sustituya repmgrd.log por su registro con el nivel INFO."},
+     "grep 'changed from' repmgrd.log",
+     "\"{1}\" changed from"},
+    {kUndo,
+     kEachServer,
+     {"Put the copy back, and send SIGHUP.", "Restaure la copia y envíe SIGHUP."},
+     "cp -p {5}.before {5}\nsystemctl kill -s HUP repmgrd"}};
+
+// A node takes the conninfo of the others from the table repmgr.nodes, and repmgrd keeps it until it
+// restarts.
+constexpr Text kRegisterPrimary{"Register the node again, so that the others get its conninfo.",
+                                "Vuelva a registrar el nodo, para que los demás reciban su conninfo."},
+    kRegisterStandby{
+        "Register the node again. A witness needs witness register, with -h and the primary's host.",
+        "Vuelva a registrar el nodo. Un testigo necesita witness register, con -h y la máquina del primario."},
+    kRestartRepmgrd{
+        "Restart repmgrd, which keeps the former conninfo until then. PostgreSQL keeps running.",
+        "Reinicie repmgrd, que hasta entonces conserva el conninfo anterior. PostgreSQL sigue en marcha."};
+constexpr std::string_view kPrimaryRegister = "repmgr -f {5} primary register --force",
+                           kStandbyRegister = "repmgr -f {5} standby register --force",
+                           kRepmgrdRestart = "systemctl restart repmgrd";
+bool is_connect_timeout(const Change& change, const Settings&) { return change.key == "connect_timeout"; }
+constexpr StepForm kRepmgrRegistration[] = {
+    kKeepFile,
+    {kChange,
+     kEachServer,
+     {"Put the lines into repmgr.conf, also on a witness. Write connect_timeout into conninfo, not on a line of its own.",
+      "Ponga las líneas en repmgr.conf, también en un testigo. Escriba connect_timeout dentro de conninfo, no en una línea aparte."}},
+    {kChange, kPrimary, kRegisterPrimary, kPrimaryRegister},
+    {kChange, kEachReplica, kRegisterStandby, kStandbyRegister},
+    {kChange, kEachServer, kRestartRepmgrd, kRepmgrdRestart},
+    {kCheck,
+     kOneNode,
+     {"Each node must have the new conninfo. Its repmgrd must be running with a new PID.",
+      "Cada nodo debe tener el conninfo nuevo. Su repmgrd debe estar en marcha con un PID nuevo."},
+     "repmgr -f {5} cluster show\nrepmgr -f {5} daemon status",
+     "{1}={2}",
+     is_connect_timeout},
+    {kUndo, kEachServer, {"Put the copy back.", "Restaure la copia."}, "cp -p {5}.before {5}"},
+    {kUndo, kPrimary, kRegisterPrimary, kPrimaryRegister},
+    {kUndo, kEachReplica, kRegisterStandby, kStandbyRegister},
+    {kUndo, kEachServer, kRestartRepmgrd, kRepmgrdRestart}};
+
+constexpr StepForm kOfAutomatic[] = {
+    {kCondition,
+     kEachServer,
+     {"repmgr.conf must have a promote_command and a follow_command. repmgrd must be running on each node, and must not be paused.",
+      "repmgr.conf debe tener promote_command y follow_command. repmgrd debe estar en marcha en cada nodo, y no en pausa."},
+     "grep -E '^ *(promote|follow)_command' {5}\nrepmgr -f {5} daemon status",
+     "promote_command\nfollow_command"}};
 constexpr StepForm kOfManual[] = {
     {kCondition,
      kCluster,
@@ -138,33 +246,41 @@ constexpr StepForm kOfManual[] = {
       "Con failover=manual, una persona debe promover una réplica cada vez que se pierda el primario."}}};
 constexpr StepForm kOfConsensus[] = {
     {kCondition,
-     kCluster,
+     kEachServer,
      {"primary_visibility_consensus needs repmgr 4.4 or later, and the same value on all nodes.",
-      "primary_visibility_consensus necesita repmgr 4.4 o posterior, y el mismo valor en todos los nodos."}}};
+      "primary_visibility_consensus necesita repmgr 4.4 o posterior, y el mismo valor en todos los nodos."},
+     "repmgr --version"}};
 constexpr StepForm kOfFence[] = {
     {kCondition,
-     kCluster,
-     {"{1} acts only with a child_nodes_disconnect_command that stops PostgreSQL.",
-      "{1} solo actúa con un child_nodes_disconnect_command que pare PostgreSQL."}}};
-constexpr StepForm kOfConnectTimeout[] = {
-    {kChange,
      kEachServer,
-     {"Write connect_timeout into conninfo, not on a line of its own. Then register the node again with --force, so that the others get it.",
-      "Escriba connect_timeout dentro de conninfo, no en una línea aparte. Después vuelva a registrar el nodo con --force para que lo reciban los demás."}}};
+     {"{1} acts only with a child_nodes_disconnect_command that stops PostgreSQL.",
+      "{1} solo actúa con un child_nodes_disconnect_command que pare PostgreSQL."},
+     "grep '^ *child_nodes_disconnect_command' {5}",
+     "child_nodes_disconnect_command"}};
 
 // Redis and Sentinel.
 
 constexpr std::string_view kConfigGet = "redis-cli CONFIG GET {1} | paste -sd' '",
                            kSentinelGet =
                                "redis-cli -p 26379 SENTINEL MASTER {0} | grep -A1 -x {1} | paste -sd' '";
+constexpr Text kNoteValues{
+    "Note the present values. If the undo has different ones, put yours into it.",
+    "Anote los valores actuales. Si el paso para deshacerlo tiene otros, ponga en él los suyos."},
+    kSetFormer{"Set and save the former values.", "Aplique y guarde los valores anteriores."};
 constexpr StepForm kRedisServer[] = {
     {kCondition,
      kEachServer,
-     {"redis-cli must reach the server. Add your port and password to each command.",
-      "redis-cli debe llegar al servidor. Añada su puerto y su contraseña a cada orden."},
+     {"redis-cli must reach the server. Export its password as REDISCLI_AUTH. If its port is not 6379, add -p to each command.",
+      "redis-cli debe llegar al servidor. Exporte su contraseña como REDISCLI_AUTH. Si su puerto no es el 6379, añada -p a cada orden."},
      "redis-cli PING",
      "PONG"},
-    {kBackup, kEachServer, {"Note the present values.", "Anote los valores actuales."}, kConfigGet},
+    {kBackup, kEachServer, kNoteValues, kConfigGet, "", has_former},
+    {kBackup,
+     kEachServer,
+     {"Save the present values.", "Guarde los valores actuales."},
+     "redis-cli CONFIG GET {1} | tee before-{1}.txt",
+     "",
+     lacks_former},
     {kChange,
      kEachServer,
      {"Change the running server, the replicas first.",
@@ -178,10 +294,16 @@ constexpr StepForm kRedisServer[] = {
      "redis-cli CONFIG REWRITE",
      "OK"},
     {kCheck, kEachServer, {"Read the values again.", "Vuelva a leer los valores."}, kConfigGet, "{1} {2}"},
-    {kUndo,
-     kEachServer,
-     {"Set and save the noted values in the same way.",
-      "Aplique y guarde del mismo modo los valores anotados."}}};
+    {kUndo, kEachServer, kSetFormer, "redis-cli CONFIG SET {1} {4}\nredis-cli CONFIG REWRITE", "OK",
+     has_former},
+    {kUndo, kEachServer, kSetFormer, "redis-cli CONFIG SET $(cat before-{1}.txt)\nredis-cli CONFIG REWRITE",
+     "OK", lacks_former}};
+constexpr Text kTakeSnapshot{"Take a snapshot. Without appendonly, a restart loads the last one.",
+                             "Tome una instantánea. Sin appendonly, un reinicio carga la última."};
+constexpr std::string_view
+    kSnapshot =
+        "redis-cli BGSAVE\nwhile redis-cli INFO persistence | grep -q rdb_bgsave_in_progress:1; do sleep 1; done\nredis-cli INFO persistence | grep rdb_last_bgsave_status",
+    kSnapshotTaken = "Background saving started\nrdb_last_bgsave_status:ok";
 constexpr StepForm kOfAppendOnly[] = {
     {kCondition,
      kCluster,
@@ -192,23 +314,35 @@ constexpr StepForm kOfAppendOnly[] = {
      {"Wait until the append-only file is complete.", "Espere a que el archivo de appendonly esté completo."},
      "redis-cli INFO persistence",
      "aof_enabled:1\naof_rewrite_in_progress:0\naof_rewrite_scheduled:0\naof_last_bgrewrite_status:ok"},
-    {kUndo,
-     kEachServer,
-     {"Run BGSAVE before you turn appendonly off, because a restart then loads the last snapshot.",
-      "Ejecute BGSAVE antes de desactivar appendonly, porque un reinicio cargará entonces la última instantánea."}}};
+    {kUndo, kEachServer, kTakeSnapshot, kSnapshot, kSnapshotTaken}};
+constexpr StepForm kOfNoAppendOnly[] = {{kBackup, kEachServer, kTakeSnapshot, kSnapshot, kSnapshotTaken}};
 constexpr StepForm kOfMinReplicas[] = {
     {kCondition,
      kPrimary,
      {"At least {2} {2:replica|replicas} must have state=online. With fewer, the primary refuses all writes at once. Redis before 5.0 calls the key min-slaves-to-write.",
       "Al menos {2} {2:réplica debe|réplicas deben} tener state=online. Con menos, el primario rechaza de inmediato toda escritura. Antes de Redis 5.0, la clave se llama min-slaves-to-write."},
-     "redis-cli INFO replication",
-     "state=online"}};
+     "test $(redis-cli INFO replication | grep -c state=online) -ge {2} && echo enough",
+     "enough"},
+    {kCheck,
+     kPrimary,
+     {"The primary must now count its good replicas, and find at least {2}.",
+      "El primario debe contar ahora sus réplicas válidas, y encontrar al menos {2}."},
+     "redis-cli INFO replication | awk -F: '/^min_slaves_good_slaves/ && $2 + 0 >= {2} {print \"enough\"}'",
+     "enough"}};
 constexpr StepForm kSentinelSet[] = {
+    {kCondition,
+     kEachSentinel,
+     {"redis-cli must reach the sentinel, and it must know the primary. If its port is not 26379, change that in each command.",
+      "redis-cli debe llegar al centinela, y este debe conocer el primario. Si su puerto no es el 26379, cámbielo en cada orden."},
+     "redis-cli -p 26379 SENTINEL MASTER {0} | grep -A1 -x flags",
+     "master"},
+    {kBackup, kEachSentinel, kNoteValues, kSentinelGet, "", has_former},
     {kBackup,
      kEachSentinel,
-     {"Note the present values. Use your own port in place of 26379.",
-      "Anote los valores actuales. Use su propio puerto en lugar del 26379."},
-     kSentinelGet},
+     {"Save the present values.", "Guarde los valores actuales."},
+     "redis-cli -p 26379 SENTINEL MASTER {0} | grep -A1 -x {1} | tee before-{1}.txt",
+     "",
+     lacks_former},
     {kChange,
      kEachSentinel,
      {"Change the running sentinel. It saves its own file, but does not tell the others.",
@@ -220,9 +354,9 @@ constexpr StepForm kSentinelSet[] = {
      {"Read the values again.", "Vuelva a leer los valores."},
      kSentinelGet,
      "{1} {2}"},
-    {kUndo,
-     kEachSentinel,
-     {"Set the noted values in the same way.", "Aplique del mismo modo los valores anotados."}}};
+    {kUndo, kEachSentinel, kSetFormer, "redis-cli -p 26379 SENTINEL SET {0} {1} {4}", "OK", has_former},
+    {kUndo, kEachSentinel, kSetFormer, "redis-cli -p 26379 SENTINEL SET {0} $(cat before-{1}.txt)", "OK",
+     lacks_former}};
 constexpr StepForm kOfSentinelQuorum[] = {{kCheck,
                                            kEachSentinel,
                                            {"Enough sentinels must be reachable for this quorum.",
@@ -230,9 +364,12 @@ constexpr StepForm kOfSentinelQuorum[] = {{kCheck,
                                            "redis-cli -p 26379 SENTINEL CKQUORUM {0}",
                                            "OK"}};
 
-// Patroni checks its timers after each edit, so one command must change all keys.
-constexpr Method kInStore{Rollout::live, kPatroniStore, " -s "}, kInPatroniFile{Rollout::live, kPatroniFile},
-    kInRepmgrFile{Rollout::live, kRepmgrFile}, kOnRedisServer{Rollout::live, kRedisServer},
+// A restart of Patroni or repmgrd leaves the database running, so it counts as a live change.
+constexpr Method kInStore{Rollout::live, kPatroniStore},
+    kByPatroniRestart{Rollout::live, kPatroniRestart, nullptr, 2},
+    kInPatroniFile{Rollout::live, kPatroniFile, &kByPatroniRestart},
+    kByRegistration{Rollout::live, kRepmgrRegistration},
+    kInRepmgrFile{Rollout::live, kRepmgrFile, &kByRegistration}, kOnRedisServer{Rollout::live, kRedisServer},
     kOnSentinel{Rollout::live, kSentinelSet};
 
 /// A key of Patroni or repmgr needs a row only for its own steps, its first version or its place in the
@@ -255,20 +392,20 @@ constexpr KeySteps kDatabaseSteps[] = {
     {Family::patroni, "failsafe_mode", "false", &kInStore},
     {Family::patroni, "postgresql.use_pg_rewind", "true", &kInStore, kOfRewind},
     {Family::patroni, "postgresql.use_pg_rewind", "false", &kInStore},
-    {Family::patroni, "watchdog.mode", "required", &kInPatroniFile, kOfWatchdog},
+    {Family::patroni, "watchdog.mode", "required", &kByPatroniRestart, kOfWatchdog},
     {Family::patroni, "watchdog.mode", "off", &kInPatroniFile},
     {Family::patroni, "*", "", &kInStore},
     {Family::repmgr, "failover", "automatic", &kInRepmgrFile, kOfAutomatic},
     {Family::repmgr, "failover", "manual", &kInRepmgrFile, kOfManual},
     {Family::repmgr, "monitor_interval_secs", "", &kInRepmgrFile},
-    {Family::repmgr, "connect_timeout", "", &kInRepmgrFile, kOfConnectTimeout},
+    {Family::repmgr, "connect_timeout", "", &kByRegistration},
     {Family::repmgr, "reconnect_*", "", &kInRepmgrFile},
     {Family::repmgr, "primary_visibility_consensus", "", &kInRepmgrFile, kOfConsensus, {4, 4, 0}},
     {Family::repmgr, "child_nodes_disconnect_command", "", &kInRepmgrFile},
     {Family::repmgr, "child_nodes_*", "", &kInRepmgrFile, kOfFence, {4, 4, 0}},
     {Family::repmgr, "*", "", &kInRepmgrFile},
     {Family::redis, "appendonly", "yes", &kOnRedisServer, kOfAppendOnly},
-    {Family::redis, "appendonly", "no", &kOnRedisServer, std::span(kOfAppendOnly).last<1>()},
+    {Family::redis, "appendonly", "no", &kOnRedisServer, kOfNoAppendOnly},
     {Family::redis, "min-replicas-max-lag", "", &kOnRedisServer},
     {Family::redis, "min-replicas-to-write", "0", &kOnRedisServer},
     {Family::redis, "min-replicas-to-write", "", &kOnRedisServer, kOfMinReplicas},

@@ -22,7 +22,7 @@ inline constexpr const char *kStableAfter = "split-brain.stable-after", *kTickTi
 
 inline constexpr const char* kUseLease = "singleton.use-lease";
 /// A proposed change can have these two. They apply only to members in pods.
-inline constexpr const char *kDiscovery = "restarts.discovery", *kMinReady = "restarts.min-ready";
+inline constexpr const char *kDiscovery = "restarts.discovery", *kPreStop = "restarts.pre-stop";
 
 /// The parameters that model a cluster. Those that are left out have their defaults.
 struct Parameters {
@@ -96,6 +96,10 @@ struct Settings {
   /// The files choose TCP explicitly, so it overrides the transport of a scenario.
   bool chooses_tcp = false;
   std::vector<FileNote> files{};
+  /// The user's patroni.yml or repmgr.conf, for the commands that need it. Empty if no named file is one.
+  std::string program_file{};
+  /// The nodes run Elixir, so their remote shell is IEx.
+  bool is_elixir = false;
   /// The files configure libcluster, whose settings are not read.
   bool has_libcluster = false;
   /// The value of membership.discovery. Empty if the files have neither seed nodes nor keys of Cluster

@@ -137,7 +137,7 @@ class AkkaReviewer {
     if (!study.restarts.discovery.empty() && study.restarts.discovery != config::kBootstrap)
       options.defaults.emplace(config::kDiscovery, config::kBootstrap);
     // Fixed addresses are no default, so their risk in a rollout is not a usual one.
-    if (study.restarts.keeps_addresses) options.defaults.emplace(config::kMinReady, "20s");
+    if (study.restarts.keeps_addresses) options.defaults.emplace(config::kPreStop, "20s");
     for (const Parameters& other : alternatives_to(own, defaults_, study, campaign_.cluster))
       options.changes.push_back(advice::settings_of(other));
     return options;
@@ -167,7 +167,7 @@ class AkkaReviewer {
 
   /// The hunt restarts no member.
   static Parameters as_hunted(Parameters parameters) {
-    for (const char* of_restarts : {config::kDiscovery, config::kMinReady})
+    for (const char* of_restarts : {config::kDiscovery, config::kPreStop})
       parameters.values.erase(of_restarts);
     return parameters;
   }

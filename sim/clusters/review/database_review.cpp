@@ -128,10 +128,6 @@ class ReviewedDatabase final : public ReviewedSystem {
     return config::database_lines(to.values, from.parameters.values, printable(from.root));
   }
 
-  config::Procedure procedure(const config::Parameters& to, const config::Settings& from) const override {
-    return config::procedure_for(config::changes_to(to, from), from.product, printable(from.root));
-  }
-
   std::string unread_hint(const config::Product& product, Language language) const override {
     return format(language, kOfWrapper, config::live_settings_hint(product.family));
   }

@@ -29,6 +29,10 @@ constexpr Text kRabbitVerdict{
 constexpr Text kChangeKernelKey{
     "Change {}, with the steps below. As a flag of the VM, the key reads",
     "Cambie {}, con los pasos de abajo. Como opción de la VM, la clave se escribe así"},
+    kChangeInRabbit{"Change {}, with the steps below. In rabbitmq.conf, the key reads",
+                    "Cambie {}, con los pasos de abajo. En rabbitmq.conf, la clave se escribe así"},
+    kChangeInElixir{"Replace the value in {} by this flag in vm.args, with the steps below",
+                    "Sustituya el valor de {} por esta opción en vm.args, con los pasos de abajo"},
     kRemoveFrom{"Remove this key from {}", "Quite esta clave de {}"};
 constexpr Text kBriefFaults{"Pauses and brief cuts last up to {}",
                             "Las pausas y los cortes breves duran hasta {}"};
@@ -51,6 +55,17 @@ Review erlang_concluded(Review review, const std::shared_ptr<Examination>& exami
   review.assumed.push_back(advice.study.names.sentence(
       say(kBriefFaults, duration_text(advice.study.longest_pause)), config::Field::longest_pause));
   return review;
+}
+
+/// RabbitMQ's users write the key into rabbitmq.conf, and all others into vm.args.
+std::string line_of(const config::Change& change, const config::Settings& files) {
+  return files.product.family == config::Family::rabbitmq && !change.removes_key ? change.text()
+                                                                                 : change.flag();
+}
+
+const Text& heading_for(const config::Settings& files) {
+  if (files.product.family == config::Family::rabbitmq) return kChangeInRabbit;
+  return files.is_elixir ? kChangeInElixir : kChangeKernelKey;
 }
 
 class ReviewedErlang final : public ReviewedSystem {
@@ -95,17 +110,19 @@ class ReviewedErlang final : public ReviewedSystem {
   std::vector<std::string> shown_lines(const config::Parameters& to,
                                        const config::Settings& from) const override {
     std::vector<std::string> all;
-    for (const config::Change& change : config::changes_to(to, from)) all.push_back(change.flag());
+    for (const config::Change& change : config::changes_to(to, from)) all.push_back(line_of(change, from));
     return all;
   }
 
   std::optional<advice::Page::Fix> fix_of_one_key(const config::Change& change, const std::string& place,
-                                                  const config::Procedure& steps,
+                                                  const config::Settings& from,
                                                   Language language) const override {
+    const config::Procedure steps = config::procedure_from({change}, from);
     if (change.removes_key)
       return advice::fix_with(format(language, kRemoveFrom, place), {change.key}, steps, language);
     if (steps.rollout != config::Rollout::live) return {};
-    return advice::fix_with(format(language, kChangeKernelKey, place), {change.flag()}, steps, language);
+    return advice::fix_with(format(language, heading_for(from), place), {line_of(change, from)}, steps,
+                            language);
   }
 
   void amend(const Review& review, advice::Page& page) const override {

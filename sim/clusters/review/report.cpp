@@ -126,7 +126,7 @@ advice::Page::Fix main_fix(const config::Parameters& to, const config::Settings&
   const ReviewedSystem& system = system_of(from.product);
   const config::Procedure procedure = system.procedure(to, from);
   if (changes.size() == 1 && !places.empty())
-    if (auto fix = system.fix_of_one_key(changes.front(), places_text(places, language), procedure, language))
+    if (auto fix = system.fix_of_one_key(changes.front(), places_text(places, language), from, language))
       return std::move(*fix);
   std::string heading = format(language, kAddLines);
   // An edit of the file alone does not reach a running database, and can harm it.

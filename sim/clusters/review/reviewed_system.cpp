@@ -15,11 +15,11 @@ std::vector<std::string> ReviewedSystem::shown_lines(const config::Parameters& t
 
 config::Procedure ReviewedSystem::procedure(const config::Parameters& to,
                                             const config::Settings& from) const {
-  return config::procedure_for(config::changes_to(to, from), from.product);
+  return config::procedure_from(config::changes_to(to, from), from);
 }
 
 std::optional<advice::Page::Fix> ReviewedSystem::fix_of_one_key(const config::Change&, const std::string&,
-                                                                const config::Procedure&, Language) const {
+                                                                const config::Settings&, Language) const {
   return {};
 }
 

@@ -32,11 +32,11 @@ class ReviewedSystem {
   virtual std::vector<std::string> shown_lines(const config::Parameters& to,
                                                const config::Settings& from) const;
   /// The steps that make the change on a running cluster.
-  virtual config::Procedure procedure(const config::Parameters& to, const config::Settings& from) const;
+  config::Procedure procedure(const config::Parameters& to, const config::Settings& from) const;
   /// The fix for one key that the files set at `place`. Nothing if the usual heading suits it.
   virtual std::optional<advice::Page::Fix> fix_of_one_key(const config::Change& change,
                                                           const std::string& place,
-                                                          const config::Procedure& steps,
+                                                          const config::Settings& from,
                                                           Language language) const;
   /// A sentence that follows a long list of keys that were not understood. May be empty.
   virtual std::string unread_hint(const config::Product& product, Language language) const;

@@ -94,15 +94,19 @@ std::vector<std::string> Akka::sets_for(const Settings& settings, const Fault& f
                                         const Json& scenario) const {
   std::vector<std::string> sets;
   for (const auto& [parameter, value] : settings)
-    if (parameter != config::kDiscovery && parameter != config::kMinReady)
+    if (parameter != config::kDiscovery && parameter != config::kPreStop)
       sets.push_back(fmt::format("{}={}", parameter, value));
   if (fault.kind != FaultKind::restart || fault.is_aside) return sets;
   if (const auto discovery = settings.find(config::kDiscovery); discovery != settings.end())
     sets.push_back("/timeline/-=" + to_json_text(discovery_step(discovery->second)));
-  if (const auto ready = settings.find(config::kMinReady); ready != settings.end()) {
-    sets.push_back("deployment.min-ready=" + ready->second);
-    sets.push_back(longer_by(scenario, batch::time_of_label(ready->second).value_or(Duration{0}) *
-                                           static_cast<std::int64_t>(2 * trial.members + 1)));
+  if (const auto hook = settings.find(config::kPreStop); hook != settings.end()) {
+    // The hook is a part of the grace period, so the process keeps the default of Kubernetes for its
+    // shutdown.
+    constexpr Duration kUsualGrace = std::chrono::seconds{30};
+    const Duration wait = batch::time_of_label(hook->second).value_or(Duration{0});
+    sets.push_back("pod.pre-stop=" + hook->second);
+    sets.push_back("pod.termination-grace-period=" + config::time_value(wait + kUsualGrace));
+    sets.push_back(longer_by(scenario, wait * static_cast<std::int64_t>(2 * trial.members + 1)));
   }
   return sets;
 }

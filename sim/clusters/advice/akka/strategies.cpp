@@ -223,7 +223,7 @@ std::vector<Variation> Akka::variations(const Candidate& candidate, const Study&
   if (study.restarts.keeps_addresses) {
     const double margin = std::max(stable_after, own.seconds("split-brain.down-removal-margin", 0));
     all.push_back(
-        {settings_of(config::with_value(own, config::kMinReady, fmt::format("{}s", std::ceil(margin)))),
+        {settings_of(config::with_value(own, config::kPreStop, fmt::format("{}s", std::ceil(margin)))),
          true});
   }
   for (const std::string& role : study.lasting_roles)
@@ -232,7 +232,7 @@ std::vector<Variation> Akka::variations(const Candidate& candidate, const Study&
     const config::Parameters patient = config::with_value(own, config::kStableAfter, "45s");
     all.push_back({settings_of(patient)});
     if (study.restarts.keeps_addresses)
-      all.push_back({settings_of(config::with_value(patient, config::kMinReady, "45s"))});
+      all.push_back({settings_of(config::with_value(patient, config::kPreStop, "45s"))});
   }
   add_discoveries(own, study, all);
   all.push_back({settings_of(config::with_strategy(own, "lease-majority"))});

@@ -207,7 +207,7 @@ std::vector<std::string> Akka::lines(const Candidate& candidate, const Study& st
       lines.push_back(fmt::format("  {} = {}", *key, hocon_value(*key, value_of_setting(value))));
   lines.emplace_back("}");
   Candidate plain = candidate;
-  if (plain.settings.erase(config::kDiscovery) + plain.settings.erase(config::kMinReady) > 0)
+  if (plain.settings.erase(config::kDiscovery) + plain.settings.erase(config::kPreStop) > 0)
     std::ranges::copy(changed_lines(candidate, plain, study), std::back_inserter(lines));
   return lines;
 }

@@ -26,22 +26,26 @@ constexpr std::pair<Text, Text> kStepPlaceWords[] = {
     {{"On one node", "En un nodo"}, {", on one node", ", en un nodo"}},
     {{"On the primary", "En el primario"}, {", on the primary", ", en el primario"}},
     {{"On each server", "En cada servidor"}, {", on each server", ", en cada servidor"}},
-    {{"On each sentinel", "En cada centinela"}, {", on each sentinel", ", en cada centinela"}}};
+    {{"On each sentinel", "En cada centinela"}, {", on each sentinel", ", en cada centinela"}},
+    {{"On each replica", "En cada réplica"}, {", on each replica", ", en cada réplica"}}};
 /// By ProcedureStep::Kind.
 constexpr Text kStepKindWords[] = {
     {"Condition", "Condición"}, {}, {}, {"Check", "Comprobación"}, {"To undo", "Para deshacerlo"}};
-constexpr Text kMustShow{" The output must show {}.", " La salida debe mostrar {}."},
+constexpr Text kMustShow{"The output must show {}.", "La salida debe mostrar {}."},
     kQuotedOutput{"“{}”", "«{}»"};
 
-std::string step_text(const config::ProcedureStep& step, Language language) {
-  std::string text(kStepKindWords[static_cast<std::size_t>(step.kind)].in(language));
+std::string step_label(const config::ProcedureStep& step, Language language) {
+  std::string label(kStepKindWords[static_cast<std::size_t>(step.kind)].in(language));
   const auto& [alone, after_kind] = kStepPlaceWords[static_cast<std::size_t>(step.place)];
-  text += (text.empty() ? alone : after_kind).in(language);
-  text += (text.empty() ? "" : ": ") + step.text.in(language);
+  label += (label.empty() ? alone : after_kind).in(language);
+  return label;
+}
+
+std::string expected_output(const config::ProcedureStep& step, Language language) {
   std::vector<std::string> quoted;
   quoted.reserve(step.shows.size());
   for (const std::string& part : step.shows) quoted.push_back(format(language, kQuotedOutput, part));
-  return quoted.empty() ? text : text + format(language, kMustShow, fmt::to_string(fmt::join(quoted, ", ")));
+  return quoted.empty() ? "" : format(language, kMustShow, fmt::to_string(fmt::join(quoted, ", ")));
 }
 
 }  // namespace
@@ -55,7 +59,8 @@ Page::Fix fix_with(std::string heading, std::vector<std::string> lines, const co
     fix.steps_heading = format(language, kStopUnless, fix.steps_heading);
   for (const config::ProcedureStep& step : procedure.steps)
     fix.steps.push_back({step.kind == StepKind::undo ? "" : fmt::format("{}.", fix.steps.size() + 1),
-                         step_text(step, language), step.commands});
+                         step.text.in(language), step.commands, step_label(step, language),
+                         expected_output(step, language)});
   return fix;
 }
 

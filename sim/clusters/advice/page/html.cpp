@@ -22,17 +22,25 @@ std::string column_name(const Page::Column& column) {
   return html_element("b", html_text(column.role)) + html_element("small", html_text(column.setting));
 }
 
-std::string block_of(const std::vector<std::string>& lines) {
+/// The lines, and a button that copies them.
+std::string block_of(const std::vector<std::string>& lines, Language language) {
+  if (lines.empty()) return "";
   std::string text = "\n";
   for (const std::string& line : lines) text += html_text(line) + "\n";
-  return lines.empty() ? "" : html_element("pre", text);
+  return html_element("pre", text) +
+         html_element(
+             "button onclick=\"navigator.clipboard.writeText(this.previousElementSibling.textContent)\"",
+             html_text(format(language, kCopyLines)));
 }
 
-std::string steps(const Page::Fix& fix) {
+std::string steps(const Page::Fix& fix, Language language) {
   std::string html;
   for (const Page::Step& step : fix.steps)
     html += html_element("b", step.number) +
-            html_element("div", html_element("p", html_text(step.text)) + block_of(step.commands));
+            html_element("div", with_class("p", "step-label", html_text(step.label)) +
+                                    html_element("p", html_text(step.text)) +
+                                    with_class("div", "commands", block_of(step.commands, language)) +
+                                    with_class("p", "dim", html_text(step.expected)));
   return with_class("div", "steps", html);
 }
 
@@ -44,14 +52,17 @@ class PageHtml {
     std::string html = clusters::html_top(page_.verdict, page_.paragraphs(), page_.fields, page_.language) +
                        costs() + with_class("section", "card panels", fix() + risks());
     if (!page_.fix.lines.empty())
-      html += with_class("section", "card",
-                         html_element("h2", html_text(page_.fix.steps_heading)) + steps(page_.fix));
+      html += with_class(
+          "section", "card",
+          html_element("h2", html_text(page_.fix.steps_heading)) + steps(page_.fix, page_.language));
     for (const Page::Bars& limit : page_.limits) html += bars(limit);
     html += matrix() + with_class("section", "card panels", options());
     std::string folds;
     for (const Page::Fix& fix : page_.remedy_fixes)
-      folds += html_element("details", html_element("summary", html_text(fix.heading)) + block_of(fix.lines) +
-                                           html_element("b", html_text(fix.steps_heading)) + steps(fix));
+      folds += html_element("details", html_element("summary", html_text(fix.heading)) +
+                                           block_of(fix.lines, page_.language) +
+                                           with_class("p", "step-label", html_text(fix.steps_heading)) +
+                                           steps(fix, page_.language));
     for (const Page::Fold& fold : page_.folds) folds += clusters::html_fold(fold.title, fold.items);
     return html + with_class("section", "card folds", folds);
   }
@@ -66,10 +77,7 @@ class PageHtml {
     if (page_.fix.lines.empty()) return "";
     return with_class(
         "div", "fix",
-        html_element("h2", html_text(page_.fix.heading)) + block_of(page_.fix.lines) +
-            html_element(
-                "button onclick=\"navigator.clipboard.writeText(this.previousElementSibling.textContent)\"",
-                words(kCopyLines)) +
+        html_element("h2", html_text(page_.fix.heading)) + block_of(page_.fix.lines, page_.language) +
             (page_.watch.empty() ? "" : clusters::html_fold(kWatchYours.in(page_.language), {page_.watch})));
   }
 

@@ -19,6 +19,8 @@ struct Page {
     /// "1.". Empty for a step that undoes the others.
     std::string number, text;
     std::vector<std::string> commands;
+    /// "Check, on the primary", and the sentence about the output of the commands. Both may be empty.
+    std::string label{}, expected{};
   };
   struct Fix {
     std::string heading;

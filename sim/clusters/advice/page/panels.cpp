@@ -25,8 +25,11 @@ Json costs_panel(const Page& page) {
 
 void add_steps(const Page::Fix& fix, Json& panel) {
   for (const Page::Step& step : fix.steps)
-    panel["steps"].push({{"text", step.number.empty() ? step.text : step.number + " " + step.text},
-                         {"commands", step.commands}});
+    panel["steps"].push(
+        {{"title", step.number + (step.number.empty() || step.label.empty() ? "" : " ") + step.label},
+         {"text", step.text},
+         {"commands", step.commands},
+         {"expected", step.expected}});
 }
 
 Json risks_panel(const std::string& title, const std::vector<Page::Danger>& dangers) {

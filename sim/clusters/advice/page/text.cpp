@@ -81,8 +81,13 @@ class PageText {
     if (fix.lines.empty()) return "";
     std::string text = paragraph(fix.steps_heading);
     for (const Page::Step& step : fix.steps) {
-      text += paragraph(step.number.empty() ? step.text : step.number + " " + step.text, Ink::plain, 3);
+      const std::string number = step.number.empty() ? "" : step.number + " ";
+      if (step.label.empty()) text += paragraph(number + step.text, Ink::plain, 3);
+      else if (step.commands.empty())
+        text += paragraph(number + step.label + ": " + step.text, Ink::plain, 3);
+      else text += paragraph(number + step.label + ":") + paragraph("   " + step.text, Ink::plain, 3);
       for (const std::string& command : step.commands) text += "     " + printable(command) + "\n";
+      if (!step.expected.empty()) text += paragraph("   " + step.expected, Ink::plain, 3);
     }
     return text;
   }
