@@ -26,6 +26,8 @@ struct DatabaseFile {
   /// The key of a text inside YAML. Otherwise empty.
   std::string key{};
 
+  /// Whether the program itself could open it: it is neither standard input nor a text inside YAML.
+  bool is_plain_file() const { return key.empty() && !is_partial && source.path != "stdin"; }
   /// The name under which another file includes it.
   const std::string& name() const { return key.empty() ? source.path : key; }
 };

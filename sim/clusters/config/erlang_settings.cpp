@@ -92,6 +92,7 @@ class ErlangReader {
   ErlangReader(const SettingsRequest& request, Settings& settings) : request_(request), settings_(settings) {}
 
   void read(const SourceFile& file, Format format) {
+    if (format == Format::elixir || file.path.ends_with(".eex")) settings_.is_elixir = true;
     file_ = file.path;
     is_rabbit = is_rabbit || format == Format::rabbitmq || file.text.find("RABBITMQ_") != std::string::npos;
     if (format != Format::erlang_terms) return read_tokens(tokens_of(file, format), format);

@@ -267,6 +267,7 @@ Settings repmgr_settings(const std::vector<DatabaseFile>& files, const Product& 
       entries.put(std::string(kTimeout),
                   with_text(line, conf_words(line.text.substr(at, line.text.find('&', at) - at))[1]));
   }
+  if (files.size() == 1 && files.front().is_plain_file()) settings.program_file = files.front().source.path;
   settings.assumed.push_back(say(kAsynchronous));
   read_fence(entries);
   if (entries.find(kTimeout) == nullptr && entries.value("failover") == "automatic")

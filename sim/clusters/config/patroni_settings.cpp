@@ -129,6 +129,11 @@ class PatroniReader {
       const std::optional<Wrapping> wrapping = wrapping_of(values);
       if (!wrapping || file.is_partial) add_unread_file(file.source.path, entries_.settings);
       if (wrapping) files_.push_back({&file.source, std::move(values), *wrapping});
+      // patronictl takes the cluster's name from this key.
+      if (std::string& own = entries_.settings.program_file; own.empty() && wrapping == Wrapping::none &&
+                                                             file.is_plain_file() &&
+                                                             files_.back().has_key({"scope"}))
+        own = file.source.path;
     }
   }
 
