@@ -25,7 +25,7 @@ ClusterAnswer answer_files(const std::vector<std::string>& paths, const ClusterT
     const inquiry::Input input =
         inquiry::read_input(inquiry::job_for(paths), paths, {.paths = {}, .names = form_names()});
     warnings = input.warnings();
-    const inquiry::Request request = read_request(input.job, task.typed, form_names());
+    const inquiry::Request request = read_request(input.job, task.typed, form_names(cluster_fields(input)));
     if (lacks_size(input, request)) return {.message = std::string(kAskMembers.in(task.language))};
     const Registry registry = registry_with({});
     inquiry::Means means = on_threads({}, task.go_on);
@@ -39,12 +39,16 @@ ClusterAnswer answer_files(const std::vector<std::string>& paths, const ClusterT
 
 ClusterAnswer answer_plan(const std::function<batch::Plan(const advice::ClusterRequest&)>& plan_for,
                           const LoadedPrograms& programs, const ClusterTask& task) try {
-  const inquiry::Request request = read_request(inquiry::Job::compare, task.typed, form_names());
+  std::string system;
+  for (const auto& [field, value] : task.typed)
+    if (field == config::Field::system) system = value;
+  const config::FieldNames names = form_names(cluster_fields({inquiry::Job::compare}, system));
+  const inquiry::Request request = read_request(inquiry::Job::compare, task.typed, names);
   const Registry registry = registry_with(programs);
   Problems problems;
   const auto prepared = batch::prepare(plan_for(request.cluster), registry, problems);
   if (!prepared) throw BadInput(std::move(problems));
-  inquiry::Inquiry asked(*prepared, review::study_in(*prepared, form_names()), {}, registry,
+  inquiry::Inquiry asked(*prepared, review::study_in(*prepared, names), {}, registry,
                          on_threads(programs, task.go_on));
   return finished(asked, {}, task);
 } catch (const BadInput& error) {

@@ -1,6 +1,6 @@
 #include "gui/model/edit/cluster_form.hpp"
 
-#include <algorithm>
+#include <array>
 
 namespace netsplit::gui {
 namespace {
@@ -17,12 +17,16 @@ constexpr ClusterField kAkkaForm[] = {
     kFailoverField,
     {config::Field::lease, {"Lease service", "Servicio de concesiones"}, "", true},
     {config::Field::discovery, {"Assume seed nodes", "Suponer nodos semilla"}, "seed-nodes", true}};
-constexpr ClusterField kDatabaseForm[] = {
-    kMembersField,
-    kZonesField,
-    {config::Field::may_lose, {"May lose", "Pérdida admisible"}, "0s"},
-    {config::Field::arbiter_zones, {"Zones of etcd or Sentinel", "Zonas de etcd o Sentinel"}, "1,2,…"},
-    kFailoverField};
+constexpr std::array<ClusterField, 5> database_form(const Text& arbiter_zones) {
+  return {{kMembersField,
+           kZonesField,
+           {config::Field::may_lose, {"May lose", "Pérdida admisible"}, "0s"},
+           {config::Field::arbiter_zones, arbiter_zones, "1,2,…"},
+           kFailoverField}};
+}
+constexpr auto kPatroniForm = database_form({"Zones of etcd", "Zonas de etcd"}),
+               kRepmgrForm = database_form({"Zones of the witnesses", "Zonas de los testigos"}),
+               kRedisForm = database_form({"Zones of the sentinels", "Zonas de los centinelas"});
 constexpr ClusterField kErlangForm[] = {kMembersField, kPauseField};
 constexpr ClusterField kLogsForm[] = {
     kMembersField,
@@ -33,9 +37,12 @@ constexpr ClusterField kLogsForm[] = {
 std::span<const ClusterField> form_for(const inquiry::Input& input, const std::string& system) {
   if (input.job == inquiry::Job::replay) return kLogsForm;
   if (input.settings && input.settings->product.is_erlang()) return kErlangForm;
-  if (input.settings ? input.settings->product.is_database()
-                     : std::ranges::count(advice::kDatabases, system) > 0)
-    return kDatabaseForm;
+  const auto is = [&](config::Family family, std::string_view name) {
+    return input.settings ? input.settings->product.family == family : system == name;
+  };
+  if (is(config::Family::patroni, advice::kPostgres)) return kPatroniForm;
+  if (is(config::Family::repmgr, advice::kRepmgr)) return kRepmgrForm;
+  if (is(config::Family::redis, advice::kRedis)) return kRedisForm;
   return kAkkaForm;
 }
 
@@ -46,10 +53,10 @@ std::vector<ClusterField> cluster_fields(const inquiry::Input& input, const std:
   return {form.begin(), form.end()};
 }
 
-config::FieldNames form_names() {
+config::FieldNames form_names(std::span<const ClusterField> shown) {
   std::map<config::Field, Text> labels;
   for (const auto form :
-       std::initializer_list<std::span<const ClusterField>>{kAkkaForm, kDatabaseForm, kLogsForm})
+       std::initializer_list<std::span<const ClusterField>>{kAkkaForm, kPatroniForm, kLogsForm, shown})
     for (const ClusterField& one : form) labels[one.field] = one.label;
   return config::FieldNames(std::move(labels));
 }

@@ -19,8 +19,8 @@ struct ClusterField {
 
 /// The first one is the number of members. `system` is that of a comparison.
 std::vector<ClusterField> cluster_fields(const inquiry::Input& input, const std::string& system = {});
-/// The labels of all forms.
-config::FieldNames form_names();
+/// The labels of all forms. Where they differ, those of `shown` count.
+config::FieldNames form_names(std::span<const ClusterField> shown = {});
 std::vector<config::Field> fields_in(std::span<const ClusterField> form);
 
 inline constexpr Text kAskMembers{

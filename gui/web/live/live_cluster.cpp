@@ -137,7 +137,7 @@ Json LiveCluster::begin(Json& flags) {
     if (const Json& text = flags[std::string(key_of(one.field))]; text.is_string())
       typed.emplace_back(one.field, text.text());
   if (input_.job == inquiry::Job::compare) typed.emplace_back(config::Field::system, system_);
-  const inquiry::Request request = read_request(input_.job, typed, form_names());
+  const inquiry::Request request = read_request(input_.job, typed, form_names(fields_));
   if (lacks_size(input_, request)) return {{"asks", kAskMembers.in(language_)}};
   const auto go_on = [this](std::uint64_t runs) {
     if (progress_) progress_(static_cast<double>(runs));

@@ -203,8 +203,12 @@ class PageBuilder {
     if (has_title) column->addWidget(label(text_at(json, "title"), 19, Paint::text, true));
     if (!list_at(json, "lines").empty()) add_lines(*column, list_at(json, "lines"));
     for (const Json& step : list_at(json, "steps")) {
+      if (!text_at(step, "title").empty())
+        column->addWidget(label(text_at(step, "title"), 15, Paint::text, true));
       column->addWidget(label(text_at(step, "text"), 15));
-      if (!list_at(step, "commands").empty()) column->addWidget(code(list_at(step, "commands")));
+      if (!list_at(step, "commands").empty()) add_lines(*column, list_at(step, "commands"));
+      if (!text_at(step, "expected").empty())
+        column->addWidget(label(text_at(step, "expected"), 14, Paint::dim));
     }
     const std::span<const Json> entries = list_at(json, "entries");
     QVBoxLayout* list = column;

@@ -57,7 +57,7 @@ function showReport(html) {
 
 /** @param {{type: string, target: any}} event */
 function followReport({ type, target }) {
-  if (type === "click" && target.matches(".fix button")) navigator.clipboard.writeText(target.previousElementSibling.textContent);
+  if (type === "click" && target.matches("pre + button")) navigator.clipboard.writeText(target.previousElementSibling.textContent);
   if (target.title && target.closest(".lanes")) target.closest(".lanes").nextElementSibling.textContent = target.title;
 }
 

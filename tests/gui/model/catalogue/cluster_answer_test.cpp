@@ -39,7 +39,7 @@ std::vector<std::string> results_in(const std::string& html) {
 std::string flag_in(const std::string& text) {
   // These belong to the programs of the steps.
   const std::regex flag(
-      R"((^|[^-\w])--(?!force|replace|version)[a-z]+|`(review|replay|compare)|\./netsplit|review --|\.md\b)");
+      R"((^|[^-\w])--(?!force|replace|version|wait|since|erl|remsh)[a-z]+|`(review|replay|compare)|\./netsplit|review --|\.md\b)");
   std::smatch found;
   return std::regex_search(text, found, flag) ? found.str() + found.suffix().str().substr(0, 40) : "";
 }
