@@ -89,12 +89,22 @@ class Redis(Operator):
         wait_until(lambda: redis.run(redis.servers[0], "redis-cli SET last value").strip() == "OK", "a write")
         self.assertIs(self.review()["safe"], True)
 
+    def undo_and_check(self, steps):
+        redis = self.redis
+        self.assertTrue(self.follow(redis, steps, undoes=True))
+        for port in redis.servers:
+            values = redis.run(port, "redis-cli CONFIG GET appendonly; redis-cli CONFIG GET min-replicas-to-write")
+            self.assertEqual(values.split(), ["appendonly", "no", "min-replicas-to-write", "0"])
+            self.assertNotIn("appendonly yes", (redis.folder / f"{port}.conf").read_text())
+        for port in redis.sentinels:
+            self.assertIn(f"{redis.master} 127.0.0.1 {redis.servers[0]} 3", (redis.folder / f"{port}.conf").read_text())
+
     def test_the_steps_of_compare_keep_the_data(self):
         self.begin("mymaster")
-        self.assertTrue(
-            self.follow(self.redis, self.ask("compare", "--system", "redis", "--nodes", 3, "--zones", 3, *self.flags)["steps"])
-        )
+        steps = self.ask("compare", "--system", "redis", "--nodes", 3, "--zones", 3, *self.flags)["steps"]
+        self.assertTrue(self.follow(self.redis, steps))
         self.restart_and_check()
+        self.undo_and_check(steps)
 
     def test_the_steps_of_review_keep_the_data(self):
         self.begin("shop")
@@ -102,6 +112,7 @@ class Redis(Operator):
         self.assertEqual((answer["safe"], answer["settings"]["not-understood"]), (False, []))
         self.assertTrue(self.follow(self.redis, answer["steps"]))
         self.restart_and_check()
+        self.undo_and_check(answer["steps"])
 
 
 class Patroni(Operator):
@@ -160,15 +171,32 @@ class Patroni(Operator):
 
 
 class Erlang(Operator):
-    def test_a_new_tick_time_keeps_all_connections(self):
-        erlang = real_clusters.Erlang(self, "-kernel net_ticktime 8")
-        erlang.run("a", "register(watcher, spawn(fun() -> net_kernel:monitor_nodes(true), receive {nodedown, _} -> ok end end)).")
-        answer = self.ask("review", erlang.write("vm.args", "-kernel net_ticktime 8\n"), "--nodes", 3)
-        self.assertTrue(self.follow(erlang, answer["risks"][0]["remedy-steps"]))
-        wait_until(
-            lambda: erlang.run("a", "rpc:multicall(net_kernel, get_net_ticktime, []).") == "{[60,60,60],[]}", "the new time"
+    def change_and_undo(self, nodes, file):
+        def wait_for(seconds):
+            # Each query starts a VM, so the node pauses before it answers.
+            query = "timer:sleep(5000), [rpc:call(N, net_kernel, get_net_ticktime, []) || N <- [node() | nodes()]]."
+            wait_until(lambda: nodes.erlang("a", query) == f"[{seconds},{seconds},{seconds}]", f"a tick time of {seconds} s")
+
+        nodes.erlang(
+            "a", "register(watcher, spawn(fun() -> net_kernel:monitor_nodes(true), receive {nodedown, _} -> ok end end))."
         )
-        self.assertEqual(erlang.run("a", "is_pid(whereis(watcher))."), "true")
+        steps = self.ask("review", file, "--nodes", 3)["risks"][0]["remedy-steps"]
+        (check,) = (step for step in steps["list"] if step["kind"] == "check")
+        self.assertIn("b@", nodes.run("a", check["commands"][0]))
+        self.assertTrue(self.follow(nodes, {"list": [step for step in steps["list"] if step is not check]}))
+        wait_for(60)
+        self.assertTrue(self.follow(nodes, {"list": [check]}))
+        self.assertTrue(self.follow(nodes, steps, undoes=True))
+        wait_for(8)
+        self.assertEqual(nodes.erlang("a", "is_pid(whereis(watcher))."), "true")
+
+    def test_a_new_tick_time_and_its_undo_keep_all_connections(self):
+        erlang = real_clusters.Erlang(self, "-kernel net_ticktime 8")
+        self.change_and_undo(erlang, erlang.write("vm.args", "-kernel net_ticktime 8\n"))
+
+    def test_elixir_gets_the_same_steps_in_its_own_syntax(self):
+        elixir = real_clusters.Elixir(self, "-kernel net_ticktime 8")
+        self.change_and_undo(elixir, elixir.write("config.exs", "import Config\nconfig :kernel, net_ticktime: 8\n"))
 
 
 if __name__ == "__main__":

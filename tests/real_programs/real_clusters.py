@@ -3,6 +3,7 @@
 import json
 import os
 import pwd
+import shlex
 import shutil
 import signal
 import socket
@@ -164,6 +165,8 @@ postgresql:
         return [n for n in range(3) if self.get(n, "/primary")]
 
     def run(self, n: int, command: str) -> str:
+        """Replaces the placeholders of the printed commands, as their steps demand."""
+        command = command.replace("localhost:8008", f"{HOST}:{self.apis[n]}").replace("-c patroni.yml", f"-c db{n}.yml")
         return self.shell(
             f"export PATRONICTL_CONFIG_FILE=db{n}.yml PGHOST={HOST} PGPORT={self.ports[n]} PGUSER=postgres; {command}"
         )
@@ -188,10 +191,18 @@ class Erlang(Cluster):
         self.start("epmd", "epmd")
         wait_until(lambda: "up and running" in self.shell("epmd -names"), "epmd")
         for name in "abc":
-            self.start(name, "erl", "-name", f"{name}@{HOST}", *self.flags, *flags.split())
-        wait_until(lambda: self.run("a", f"[net_adm:ping(N) || N <- ['b@{HOST}', 'c@{HOST}']].") == "[pong,pong]", "three nodes")
+            self.start(name, *self.command(name, [*self.flags, *flags.split()]))
+        wait_until(
+            lambda: self.erlang("a", f"[net_adm:ping(N) || N <- ['b@{HOST}', 'c@{HOST}']].") == "[pong,pong]", "three nodes"
+        )
+
+    def command(self, name: str, flags: list[str]) -> list[str]:
+        return ["erl", "-name", f"{name}@{HOST}", *flags]
 
     def run(self, name: str, command: str) -> str:
+        return self.erlang(name, command)
+
+    def erlang(self, name: str, command: str) -> str:
         """Evaluates expressions on a node, as a remote shell does."""
         self.write("command", command)
         code = f"""{{ok, Text}} = file:read_file("command"), {{ok, Tokens, _}} = erl_scan:string(binary_to_list(Text)),
@@ -205,3 +216,13 @@ class Erlang(Cluster):
 
     def nodes(self, place: str) -> list[str]:
         return {"one-node": ["a"], "each-server": list("abc")}.get(place, [])
+
+
+class Elixir(Erlang):
+    def command(self, name: str, flags: list[str]) -> list[str]:
+        return ["elixir", "--name", f"{name}@{HOST}", "--erl", " ".join(flags), "--no-halt"]
+
+    def run(self, name: str, command: str) -> str:
+        """Evaluates a line on a node, as a remote IEx does."""
+        words = ["elixir", "--name", f"iex@{HOST}", "--hidden", "--erl", " ".join(self.flags)]
+        return self.shell(shlex.join([*words, "--rpc-eval", f"{name}@{HOST}", f"IO.inspect(({command}))"]))
