@@ -54,7 +54,7 @@ std::vector<Change> database_changes(const Values& to, const Values& from) {
 }
 
 constexpr const char *kLeaseImplementation = "split-brain-resolver.lease-majority.lease-implementation",
-                     *kPreStopKey = "preStop";
+                     *kPreStopKey = "preStop", *kRolloutWaitKey = "rollout wait";
 
 void add_restart_changes(const Parameters& to, const Settings& from, std::vector<Change>& changes) {
   const std::string present = value_in(from.parameters.values, kDiscovery, from.discovery);
@@ -72,13 +72,15 @@ void add_restart_changes(const Parameters& to, const Settings& from, std::vector
       changes.push_back({.key = std::string(known.key), .value = value, .former = former});
   }
   if (to.seconds(kPreStop, 0) > from.parameters.seconds(kPreStop, 0))
-    changes.push_back({kPreStopKey, fmt::to_string(to.seconds(kPreStop, 0))});
+    changes.push_back(
+        {from.has_workload ? kPreStopKey : kRolloutWaitKey, fmt::to_string(to.seconds(kPreStop, 0))});
 }
 
 }  // namespace
 
 std::string Change::line(std::string_view root) const {
   if (key == kPreStopKey) return "# StatefulSet: " + text();
+  if (key == kRolloutWaitKey) return "# Not a key of this file: " + text();
   const bool is_of_bootstrap = std::ranges::count(kBootstrapKeys, key, &AkkaKey::key) > 0;
   return fmt::format("{}.{}{} = {}", root, is_of_bootstrap ? "" : "cluster.", key, value);
 }
@@ -90,6 +92,7 @@ std::string Change::flag() const {
 std::string Change::text() const {
   if (key == kSeedNodes) return "Bootstrap (seed-nodes = [])";
   if (key == kPreStopKey) return fmt::format("{}: sleep {}", key, value);
+  if (key == kRolloutWaitKey) return fmt::format("{} = {}s", key, value);
   if (removes_key) return key + " (unset)";
   return fmt::format("{} = {}", key.substr(key.rfind('.') + 1), value);
 }

@@ -15,10 +15,6 @@ namespace {
 constexpr StepForm kWorkload[] = {
     {kCondition,
      kCluster,
-     {"A fast rollout at fixed addresses can run two singletons. Outside of Kubernetes, let each rollout wait {2} s after a member is Up, and skip the steps with kubectl.",
-      "Un despliegue rápido con direcciones fijas puede duplicar la instancia única. Fuera de Kubernetes, haga que cada despliegue espere {2} s desde que un miembro está Up, y omita los pasos con kubectl."}},
-    {kCondition,
-     kCluster,
      {"The container must have the program sleep, and no preStop hook yet. Put your names into the first line.",
       "El contenedor debe tener el programa sleep, y aún ningún hook preStop. Ponga sus nombres en la primera línea."},
      R"(SET=my-statefulset CONTAINER=my-container
@@ -26,8 +22,8 @@ kubectl exec "$SET-0" -c "$CONTAINER" -- sleep 1 && echo usable)",
      "usable"},
     {kChange,
      kCluster,
-     {"Let each pod sleep for {2} s before it stops, and lengthen its grace period by as much. The field partition keeps the present pods running. minReadySeconds can replace this hook only on Kubernetes 1.34 or later.",
-      "Haga que cada pod espere {2} s antes de parar, y alargue otro tanto su plazo de gracia. El campo partition mantiene en marcha los pods actuales. minReadySeconds solo puede sustituir a este hook en Kubernetes 1.34 o posterior."},
+     {"A fast rollout at fixed addresses can run two singletons. Let each pod sleep for {2} s before it stops, and lengthen its grace period by as much. The field partition keeps the present pods running. minReadySeconds can replace this hook only on Kubernetes 1.34 or later.",
+      "Un despliegue rápido con direcciones fijas puede duplicar la instancia única. Haga que cada pod espere {2} s antes de parar, y alargue otro tanto su plazo de gracia. El campo partition mantiene en marcha los pods actuales. minReadySeconds solo puede sustituir a este hook en Kubernetes 1.34 o posterior."},
      R"(GRACE=$(kubectl get statefulset "$SET" -o jsonpath='{..terminationGracePeriodSeconds}')
 PODS=$(kubectl get statefulset "$SET" -o jsonpath='{.spec.replicas}')
 kubectl patch statefulset "$SET" -p "spec: {updateStrategy: {rollingUpdate: {partition: $PODS}}, template: {spec: {terminationGracePeriodSeconds: $((GRACE + {2})), containers: [{name: $CONTAINER, lifecycle: {preStop: {exec: {command: [sleep, '{2}']}}}}]}}}")",
@@ -49,6 +45,17 @@ kubectl get pods -o 'custom-columns=POD:.metadata.name,CREATED:.metadata.creatio
       "Quite el hook, también de su manifiesto. Esto sustituye los pods. Puede conservar el plazo de gracia más largo. SET y CONTAINER son los de arriba."},
      R"(kubectl patch statefulset "$SET" -p "spec: {updateStrategy: {rollingUpdate: {partition: 0}}, template: {spec: {containers: [{name: $CONTAINER, lifecycle: {preStop: null}}]}}}")",
      "patched"}};
+
+constexpr StepForm kSlowRollout[] = {
+    {kChange,
+     kCluster,
+     {"A fast rolling restart at fixed addresses can run two singletons. Let your deployment wait {2} s after a member is Up, before it stops the next one. If you use Kubernetes, add --workload stateful-set to get its commands.",
+      "Un reinicio gradual rápido con direcciones fijas puede duplicar la instancia única. Haga que su despliegue espere {2} s desde que un miembro está Up antes de parar el siguiente. Si usa Kubernetes, añada --workload stateful-set para obtener las órdenes."}},
+    {kCheck,
+     kCluster,
+     {"Read the logs of the next rollout. At least {2} s must pass between one member's “Member is Up” and the stop of the next member.",
+      "Lea los registros del siguiente despliegue. Deben pasar al menos {2} s entre el «Member is Up» de un miembro y la parada del siguiente."}},
+    {kUndo, kCluster, {"Remove the wait from your deployment.", "Quite la espera de su despliegue."}}};
 
 /// The resolver logs the key's value when it starts. It starts only if it is the downing provider.
 bool is_logged_by_resolver(const Change& change, const Settings&) {
@@ -185,11 +192,13 @@ constexpr StepForm kOfContactPoints[] = {
       "Deben arrancar juntos al menos {2} miembros, o no se formará el clúster."}}};
 
 constexpr Method kInWorkload{Rollout::rolling_restart, kWorkload},
+    kInDeployment{Rollout::rolling_restart, kSlowRollout},
     kByMemberRestart{Rollout::full_restart, kMemberRestart},
     kByMemberRollout{Rollout::rolling_restart, kMemberRollout, &kByMemberRestart};
 
 constexpr KeySteps kClusterSteps[] = {
     {Family::pekko, "preStop", "", &kInWorkload},
+    {Family::pekko, "rollout wait", "", &kInDeployment},
     {Family::pekko, "downing-provider-class", "", &kByMemberRestart, kOfProvider},
     {Family::pekko, "split-brain-resolver.active-strategy", "", &kByMemberRestart},
     {Family::pekko, "split-brain-resolver.*.role", "", &kByMemberRestart, kOfRole},

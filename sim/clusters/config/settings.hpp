@@ -105,6 +105,8 @@ struct Settings {
   /// The value of membership.discovery. Empty if the files have neither seed nodes nor keys of Cluster
   /// Bootstrap.
   std::string discovery{};
+  /// The user has named a workload of Kubernetes, so steps may use kubectl.
+  bool has_workload = false;
   /// 0 if their number is not known.
   std::size_t seed_nodes = 0;
   /// A review with such an entry gives no pass. A key may also be in `not_modelled` or `no_effect`. No two

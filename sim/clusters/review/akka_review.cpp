@@ -96,6 +96,7 @@ class AkkaReviewer {
         study.has_lease || own.strategy == "lease-majority" || own.values.contains(config::kUseLease);
     if (!review_.settings.assumed_transport.empty()) study.transport = {};
     review_.settings.discovery = study.restarts.discovery;
+    review_.settings.has_workload = !study.restarts.is_workload_assumed;
     return search_.emplace(study, examination_->prepared, registry_, search_options(own, study));
   }
 

@@ -107,7 +107,7 @@ class Remedies(unittest.TestCase):
                 faults = [
                     risk["fault"] for risk in review["risks"] if tuple(risk["remedy-lines"]) == remedy and risk["fault"] in before
                 ]
-                ready = [word for line in remedy if "preStop" in line for word in ("--min-ready", line.split()[-1] + "s")]
+                ready = [word for line in remedy if "rollout wait" in line for word in ("--min-ready", line.split()[-1])]
                 after = endings_with(file, [*cluster, *ready], faults)
                 for fault in faults:
                     with self.subTest(lines=lines, cluster=cluster, remedy=remedy, fault=fault):

@@ -162,6 +162,7 @@ std::string hocon_value(std::string_view key, const Json& value) {
 config::Settings as_file(const Candidate& candidate, const Study& study) {
   config::Settings file{config::read_product(study.system), parameters_of(candidate.settings)};
   file.discovery = study.restarts.discovery;
+  file.has_workload = !study.restarts.is_workload_assumed;
   return file;
 }
 
