@@ -22,8 +22,8 @@ constexpr StepForm kKeepFile{
 constexpr StepForm kPatroniStore[] = {
     {kCondition,
      kOneNode,
-     {"The cluster must have a leader, and all replicas must follow it. If a Kubernetes operator manages it, change its manifest instead, because it overwrites an edit. If the path of Patroni's file there is not {5}, change that in each command.",
-      "El clúster debe tener un líder, y todas las réplicas deben seguirlo. Si lo gestiona un operador de Kubernetes, cambie su manifiesto, porque sobrescribe cualquier edición. Si la ruta del archivo de Patroni allí no es {5}, cámbiela en cada orden."},
+     {"The cluster must have a leader, and all replicas must follow it. If a tool such as an operator manages these settings, change them there, because it overwrites an edit. If the path of Patroni's file there is not {5}, change that in each command.",
+      "El clúster debe tener un líder, y todas las réplicas deben seguirlo. Si una herramienta, como un operador, gestiona estos ajustes, cámbielos allí, porque sobrescribe cualquier edición. Si la ruta del archivo de Patroni allí no es {5}, cámbiela en cada orden."},
      "patronictl -c {5} list",
      "Leader"},
     {kBackup,

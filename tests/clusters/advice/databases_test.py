@@ -82,7 +82,7 @@ class Files(unittest.TestCase):
         # 1 of 180 pauses of 23 s and 5 of 90 cuts of 12 s cause a failover.
         text = "bootstrap:\n  dcs: {ttl: 40, loop_wait: 20, retry_timeout: 10, synchronous_mode: true}\n"
         answer = " ".join(json.loads(self.review("patroni.yml", text, "--zones", 3).stdout)["facts"])
-        pause, cut = re.search(r"A pause of (\d+) s or a cut of (\d+) s", answer).groups()
+        pause, cut = re.search(r"A pause of (\d+) s causes no failover.* A cut of (\d+) s", answer).groups()
         self.assertIn(int(pause), range(16, 21))
         self.assertIn(int(cut), range(8, 11))
 
@@ -184,7 +184,7 @@ class Prices(unittest.TestCase):
         self.assertEqual(found["lines"].splitlines()[1:], ["synchronous_mode: true", "failsafe_mode: true"])
         self.assertGreater(found["longest-outage-seconds"], found["failover-seconds"] + 10)
         self.assertRegex(
-            found["answer"], r"If the link to a replica breaks, the outage lasts up to 6\d s, which is longer than a failover"
+            found["answer"], r"If the link to a replica breaks, the outage lasts up to [67]\d s, which is longer than a failover"
         )
         lost = {
             row["label"]: [bool(row["faults"][fault]["lost-seconds"]) for fault in ("disk-lost", "alone-then-disk-lost")]

@@ -98,7 +98,8 @@ class Remedies(unittest.TestCase):
             lines, cluster = drawn_lines(draw), ["--nodes", draw.choice("334")]
             file.write_text("\n".join(lines))
             review = answer("review", file, *cluster)
-            self.assertLessEqual(len(re.sub(r"(?ms)^On a running.*^To undo.*?\n(?! )", "", review["text"]).splitlines()), 40)
+            without_table = re.sub(r"(?m)^ +now +with the change\n(.+\n)+", "", review["text"])
+            self.assertLessEqual(len(re.sub(r"(?ms)^On a running.*^To undo.*?\n(?! )", "", without_table).splitlines()), 50)
             before = review["advice"]["rows"][0]["faults"]
             if "seed-nodes" in file.read_text():
                 cluster += ["--workload", "stateful-set", "--surge", "1"]

@@ -33,6 +33,11 @@ bool is_still_bad(const Comparison& one) {
   return one.trend() == Trend::same && one.changed.worst.ending >= Ending::degraded;
 }
 
+/// An outage without a failover looks like one with it.
+Rank look_of(const Result& result) {
+  return std::max(rank_of(result.usual.ending), result.usual.outage > 0 ? Rank::recovered : Rank::unharmed);
+}
+
 class CostTable {
  public:
   CostTable(const Advice& advice, const RowChange& change, Language language)
@@ -77,13 +82,15 @@ class CostTable {
 
  private:
   void add(Trend trend, Page::Cost row) {
+    // A cost must not look harmless.
+    if (trend >= Trend::mixed) row.changed.rank = std::max(row.changed.rank, Rank::degraded);
     groups_[static_cast<std::size_t>(trend)].rows.push_back(std::move(row));
   }
 
   void add_case(Trend trend, const Comparison& one) {
     add(trend, {words_.title(one.of),
-                {words_.result(one.now, one.changed), rank_of(one.now.usual.ending)},
-                {words_.result(one.changed, one.now), rank_of(one.changed.usual.ending)},
+                {words_.result(one.now, one.changed), look_of(one.now)},
+                {words_.result(one.changed, one.now), look_of(one.changed)},
                 {one.of}});
   }
 
