@@ -19,6 +19,7 @@ constexpr DatabaseKey kDatabaseKeys[] = {
     {Family::patroni, "retry_timeout", "patroni.retry-timeout", KeyKind::seconds, 1},
     {Family::patroni, "primary_start_timeout", "patroni.primary-start-timeout", KeyKind::seconds},
     {Family::patroni, "maximum_lag_on_failover", "patroni.maximum-lag-on-failover", KeyKind::bytes},
+    {Family::patroni, "check_timeline", "patroni.check-timeline", KeyKind::flag},
     {Family::patroni, "synchronous_mode", kSynchronousMode, KeyKind::synchronous},
     {Family::patroni, "synchronous_mode_strict", "patroni.synchronous-mode-strict", KeyKind::flag},
     {Family::patroni, "synchronous_node_count", "patroni.synchronous-node-count", KeyKind::count, 1},
@@ -26,6 +27,7 @@ constexpr DatabaseKey kDatabaseKeys[] = {
     {Family::patroni, "postgresql.use_pg_rewind", "patroni.use-pg-rewind", KeyKind::flag},
     {Family::patroni, "postgresql.parameters.synchronous_commit", kSynchronousCommit, KeyKind::commit},
     {Family::patroni, "watchdog.mode", "patroni.watchdog", KeyKind::watchdog},
+    {Family::patroni, "restapi.allowlist", "patroni.failsafe-allowed", KeyKind::allowlist},
     {Family::repmgr, "failover", "repmgr.failover", KeyKind::mode},
     {Family::repmgr, "monitor_interval_secs", "repmgr.monitor-interval-secs", KeyKind::seconds, 1},
     {Family::repmgr, "connect_timeout", "repmgr.connect-timeout", KeyKind::seconds, 1},
@@ -44,6 +46,12 @@ constexpr DatabaseKey kDatabaseKeys[] = {
     {Family::redis, "down-after-milliseconds", "sentinel.down-after-milliseconds", KeyKind::milliseconds,
      100},
     {Family::redis, "failover-timeout", "sentinel.failover-timeout", KeyKind::milliseconds, 100},
+    {.family = Family::redis,
+     .key = "parallel-syncs",
+     .parameter = "sentinel.parallel-syncs",
+     .kind = KeyKind::count,
+     .least = 1,
+     .study_default = "1"},
     {Family::redis, "min-replicas-to-write", "primary-replica.min-replicas-to-write", KeyKind::count},
     {Family::redis, "min-replicas-max-lag", "primary-replica.min-replicas-max-lag", KeyKind::seconds},
     // The protocol also models PostgreSQL and MySQL, which keep their data.
@@ -72,6 +80,7 @@ std::string spelled(const DatabaseKey& key, const Values& values) {
     case KeyKind::milliseconds: return in_units(Unit::duration, 1'000'000);
     case KeyKind::bytes: return in_units(Unit::bytes, 1);
     case KeyKind::watchdog: return is_on ? "required" : "off";
+    case KeyKind::allowlist: return is_on ? "[<your entries>, <all servers>]" : "[<your entries>]";
     case KeyKind::commit: return is_on ? "true" : "local";
     case KeyKind::synchronous:
       return is_on && quorum != values.end() && is_set(quorum->second) ? "quorum" : fmt::to_string(is_on);
@@ -84,7 +93,8 @@ std::string spelled(const DatabaseKey& key, const Values& values) {
 
 std::string_view place_of(const DatabaseKey& key) {
   if (key.family == Family::patroni)
-    return key.kind == KeyKind::watchdog ? "patroni.yml" : "patronictl edit-config";
+    return key.kind == KeyKind::watchdog || key.kind == KeyKind::allowlist ? "patroni.yml"
+                                                                           : "patronictl edit-config";
   if (key.family == Family::repmgr) return "repmgr.conf";
   return key.parameter.starts_with("sentinel.") ? "sentinel.conf" : "redis.conf";
 }
@@ -127,6 +137,7 @@ std::vector<std::string> conf_lines(const DatabaseKey& key, const Change& change
 }  // namespace
 
 std::string_view DatabaseKey::usual() const {
+  if (!study_default.empty()) return study_default;
   return is_required ? std::string_view{} : default_of(parameter);
 }
 

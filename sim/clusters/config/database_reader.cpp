@@ -47,6 +47,7 @@ std::string parameter_value(const DatabaseKey& key, const DatabaseEntries::Entry
     case Kind::flag: return either(is_on, is_off, key.family == Family::redis ? "yes, no" : "true, false");
     case Kind::synchronous: return either(is_on || text == "quorum", is_off, "true, false, quorum");
     case Kind::commit: return fmt::to_string(is_on || is_one_of(text, {"remote_write", "remote_apply"}));
+    case Kind::allowlist: return fmt::to_string(!is_off);
     case Kind::mode: return either(text == "automatic", text == "manual", "manual, automatic"), text;
     case Kind::watchdog:
       return either(is_one_of(text, {"required", "require"}),

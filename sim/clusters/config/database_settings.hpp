@@ -62,7 +62,9 @@ struct DatabaseKey {
     mode,
     watchdog,
     synchronous,
-    commit
+    commit,
+    /// The reader gives the entry the value "false" if the list lacks a server.
+    allowlist
   };
   Family family;
   std::string_view key, parameter;
@@ -74,8 +76,10 @@ struct DatabaseKey {
   /// The real program's default as a value of the parameter, only where the parameter has another one on
   /// purpose. It applies if the files lack the key.
   std::string_view real_default{};
+  /// The real program's default, only where each scenario of a study sets it in place of the parameter's.
+  std::string_view study_default{};
 
-  /// The value for which Parameters::values has no entry: the default of the parameter. Empty for a required
+  /// The value for which Parameters::values has no entry: that of a study's scenarios. Empty for a required
   /// key.
   std::string_view usual() const;
 };

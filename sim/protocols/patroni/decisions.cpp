@@ -20,6 +20,8 @@ constexpr Text kWithoutStore{"its leader key may expire", "su clave de líder pu
     kFormerName{"the store lists only its former name as leader or synchronous replica",
                 "el almacén solo tiene su nombre anterior como líder o réplica síncrona"},
     kOldTimeline{"another server was promoted meanwhile", "entretanto se promovió otro servidor"},
+    kBehindTimeline{"check-timeline is on, and its server has not followed the last primary",
+                    "check-timeline está activo, y su servidor no ha seguido al último primario"},
     kNoFailoverTag{"it has the tag nofailover", "tiene la etiqueta nofailover"},
     kUnknownToLeader{"the last leader did not list it for the failsafe mode",
                      "el último líder no lo incluyó en la lista del modo failsafe"},
@@ -150,6 +152,8 @@ void Patroni::race(Ctx& ctx) {
   if (const std::int64_t lag = content_.keys[kPosition].value - static_cast<std::int64_t>(report_.position);
       lag > config.maximum_lag_on_failover.count / config.wal_per_write.count)
     return abstain(ctx, say(kLagging, lag));
+  if (config.check_timeline && report_.epoch < content_.keys[kTimeline].value)
+    return abstain(ctx, say(kBehindTimeline));
   NodeSet rivals = set_union(set_union(members_, content_.clients), listed);
   if (const RaceRule rule = race_rule(ctx); rule.leader != kNobody)
     rivals = set_intersection(rivals, electors(rule));

@@ -91,6 +91,14 @@ void Patroni::Config::fields(Fields<Config>& f) {
   f("adjusts-timers", &Config::adjusts_timers,
     {"the agent corrects timers that break Patroni's rule, as since version 3.2",
      "el agente corrige los plazos que incumplen la regla de Patroni, como desde la versión 3.2"});
+  f("check-timeline", &Config::check_timeline,
+    {"a server that has missed the last promotion is not promoted",
+     "no se promueve un servidor que no haya seguido la última promoción"})
+      .may_become("true");
+  f("failsafe-allowed", &Config::failsafe_allowed,
+    {"false: the agent denies the calls of the failsafe mode, as if its restapi.allowlist lacked the other servers",
+     "false: el agente deniega las llamadas del modo failsafe, como si en su restapi.allowlist faltaran los demás servidores"})
+      .may_become("true");
 }
 
 /// Source: config.py, _validate_and_adjust_timeouts.

@@ -26,7 +26,8 @@ struct FailsafeAnswer {
   static constexpr std::string_view name = "failsafe-answer";
   static constexpr std::string_view spanish = "una respuesta de failsafe|respuestas de failsafe";
   static constexpr std::string_view answers = "failsafe";
-  bool accepts = false;
+  enum class Verdict : std::uint8_t { rejected, accepted, denied };
+  Verdict verdict = Verdict::rejected;
 };
 
 struct Port {

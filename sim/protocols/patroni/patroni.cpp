@@ -207,14 +207,22 @@ void Patroni::on_message(Ctx& ctx, NodeId from, const Position& position) {
 }
 
 void Patroni::on_message(Ctx& ctx, NodeId from, const Failsafe&) {
+  using Verdict = FailsafeAnswer::Verdict;
+  // Source: api.py, check_access. It guards each POST, but not the GET of a race.
+  if (!ctx.config().failsafe_allowed) return admin::reply(ctx, from, FailsafeAnswer{Verdict::denied});
   const bool accepts = ctx.config().failsafe_mode && !report_.is_primary();
   if (accepts) failsafe_until_ = ctx.now() + ctx.config().timers().ttl;
-  admin::reply(ctx, from, FailsafeAnswer{accepts});
+  admin::reply(ctx, from, FailsafeAnswer{accepts ? Verdict::accepted : Verdict::rejected});
 }
 
 void Patroni::on_message(Ctx& ctx, NodeId from, const FailsafeAnswer& answer) {
-  constexpr Text kRejects{"{} does not accept it as the leader", "{} no lo acepta como líder"};
-  take_answer(ctx, from, answer.accepts ? UserText{} : say(kRejects, ctx.name_of(from)));
+  constexpr Text kRejects{"{} does not accept it as the leader", "{} no lo acepta como líder"},
+      kDenies{"{} denies it access to the REST API", "{} le deniega el acceso a la API REST"};
+  switch (answer.verdict) {
+    case FailsafeAnswer::Verdict::accepted: return take_answer(ctx, from, {});
+    case FailsafeAnswer::Verdict::rejected: return take_answer(ctx, from, say(kRejects, ctx.name_of(from)));
+    case FailsafeAnswer::Verdict::denied: return take_answer(ctx, from, say(kDenies, ctx.name_of(from)));
+  }
 }
 
 }  // namespace netsplit::patroni

@@ -41,6 +41,7 @@ struct Patroni {
          use_pg_rewind = false, watchdog = false, nofailover = false;
     std::uint32_t synchronous_node_count = 1;
     bool quorum_commit = false, synchronous_commit = true, adjusts_timers = true;
+    bool check_timeline = false, failsafe_allowed = true;
     static void fields(Fields<Config>& f);
 
     struct Timers {

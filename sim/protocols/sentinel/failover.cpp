@@ -102,7 +102,8 @@ void Sentinel::vote_for(Ctx& ctx, NodeId candidate, std::uint32_t epoch) {
 }
 
 void Sentinel::on_message(Ctx& ctx, NodeId from, const IsDown& question) {
-  if (question.primary != durable.primary) return ctx.send(from, Opinion{question.primary});
+  // Until its failover ends, the real leader still watches the old primary.
+  if (question.primary != durable.primary || repointing_) return ctx.send(from, Opinion{question.primary});
   vote_for(ctx, from, question.epoch);
   ctx.send(from, Opinion{question.primary, suspects() && ctx.now() >= acts_from_, durable.vote});
 }
@@ -194,11 +195,15 @@ void Sentinel::finish_failover(Ctx& ctx, Failover failover) {
   CHECK(failover.chosen != kNobody && failover.chosen != durable.primary, "a failover changes the primary");
   ctx.mark(Switches{failover.chosen});
   last_mark_ = ctx.last_mark();
-  for (const auto& [node, server] : servers_)
-    if (node != durable.primary && node != failover.chosen && !server.is_down)
-      admin::tell<admin::Port>(ctx, node, admin::Replicate{failover.chosen});
   durable.config_epoch = failover.epoch;
-  adopt(ctx, failover.chosen);
+  if (ctx.config().parallel_syncs > 0) {
+    begin_repointing(ctx, failover.chosen);
+  } else {
+    for (const auto& [node, server] : servers_)
+      if (node != durable.primary && node != failover.chosen && !server.is_down)
+        admin::tell<admin::Port>(ctx, node, admin::Replicate{failover.chosen});
+    adopt(ctx, failover.chosen);
+  }
   say_hello(ctx);
 }
 

@@ -211,4 +211,23 @@ struct RestartUnsuspected {
   }
 };
 
+/// Marked once in a failover, when silent replicas have all places of parallel-syncs and others must wait.
+struct AwaitsReplicas {
+  static constexpr std::string_view name = "repointing-blocked";
+  static constexpr std::string_view spanish = "espera a una réplica";
+  static constexpr std::string_view settings = "parallel-syncs, failover-timeout";
+  static constexpr Text says{"{node} does not point {waiting} to the new primary",
+                             "{node} no dirige a {waiting} al nuevo primario"};
+  static constexpr Text because{
+      "it waits for {silent} until failover-timeout, and parallel-syncs allows no further replica",
+      "espera a {silent} hasta que venza failover-timeout, y parallel-syncs no admite más réplicas"};
+  NodeSet silent, waiting;
+  static void fields(Fields<AwaitsReplicas>& f) {
+    f("silent", &AwaitsReplicas::silent,
+      {"the replicas that have not obeyed", "las réplicas que no han obedecido"});
+    f("waiting", &AwaitsReplicas::waiting,
+      {"the replicas that wait for their turn", "las réplicas que esperan su turno"});
+  }
+};
+
 }  // namespace netsplit::sentinel

@@ -40,6 +40,10 @@ void Sentinel::Config::fields(Fields<Config>& f) {
      "plazo de una promoción; tras una elección, la siguiente espera el doble"})
       .at_least(std::chrono::milliseconds{100})
       .may_lower();
+  f("parallel-syncs", &Config::parallel_syncs,
+    {"replicas that the leader points to the new primary at a time; 0: all, without waiting. Sentinel's own default is 1",
+     "réplicas que el líder dirige a la vez al nuevo primario; 0: todas, sin esperar. Sentinel usa 1 por defecto"})
+      .may_raise();
 }
 
 std::vector<UserText> Sentinel::refuse(const Config&, const Surroundings& around) {
@@ -87,6 +91,7 @@ void Sentinel::adopt(Ctx& ctx, NodeId primary) {
                       .follows_since = ctx.now()};
   peers_.clear();
   failover_.reset();
+  repointing_.reset();
   is_agreed_ = false;
   stands_from_ = {};
 }
@@ -104,7 +109,7 @@ void Sentinel::on_timer(Ctx& ctx, Timer timer) {
   const bool is_alert = servers_.at(durable.primary).unanswered || suspects() || failover_;
   if (ctx.now() >= acts_from_) {
     for (auto& [node, server] : servers_) judge(ctx, node, server);
-    seek_agreement(ctx);
+    repointing_ ? repoint(ctx) : seek_agreement(ctx);
   }
   for (auto& [node, server] : servers_) ping(ctx, node, server);
   if (ctx.now() >= next_hello_) say_hello(ctx);
@@ -115,8 +120,8 @@ void Sentinel::on_timer(Ctx& ctx, Timer timer) {
 
 bool Sentinel::is_info_due(const Ctx& ctx, NodeId node) const {
   const Server& server = servers_.at(node);
-  const bool is_urgent =
-      node != durable.primary && (is_agreed_ || failover_ || server.info.link_down_for > Duration{0});
+  const bool is_urgent = node != durable.primary &&
+                         (is_agreed_ || failover_ || repointing_ || server.info.link_down_for > Duration{0});
   return !server.informed || ctx.now() - *server.informed >= (is_urgent ? kPingPeriod : kInfoPeriod);
 }
 
@@ -136,9 +141,11 @@ void Sentinel::ping(Ctx& ctx, NodeId node, Server& server) const {
   admin::call<admin::Port>(ctx, node, inspect);
 }
 
-void Sentinel::on_ended(Ctx& ctx, NodeId peer, Lane, ConnectionEnd) {
-  if (const auto found = servers_.find(peer); found != servers_.end())
-    found->second.unanswered = found->second.unanswered.value_or(ctx.now());
+void Sentinel::on_ended(Ctx& ctx, NodeId peer, Lane, ConnectionEnd why) {
+  const auto found = servers_.find(peer);
+  if (found == servers_.end()) return;
+  found->second.unanswered = found->second.unanswered.value_or(ctx.now());
+  if (why == ConnectionEnd::refused) found->second.is_disconnected = true;
 }
 
 void Sentinel::judge(Ctx& ctx, NodeId node, Server& server) {
@@ -158,6 +165,7 @@ void Sentinel::judge(Ctx& ctx, NodeId node, Server& server) {
 }
 
 void Sentinel::on_message(Ctx& ctx, NodeId from, const admin::Report& report) {
+  servers_.at(from).is_disconnected = !report.is_running();
   if (!report.is_running()) return;
   on_message(ctx, from, Hello{report.notice.primary, report.notice.epoch, report.notice.epoch});
   Server& server = servers_.at(from);
@@ -171,6 +179,7 @@ void Sentinel::on_message(Ctx& ctx, NodeId from, const admin::Report& report) {
   server.informed = server.pinged;
   if (ctx.now() < acts_from_ || from == durable.primary) return;
   if (failover_ && failover_->chosen == from && report.is_primary()) finish_failover(ctx, *failover_);
+  else if (repointing_) repoint(ctx);
   else correct(ctx, from, server);
 }
 

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <vector>
 
 #include "sim/node/badge.hpp"
 #include "sim/protocols/sentinel/messages.hpp"
@@ -31,6 +32,8 @@ struct Sentinel {
   struct Config {
     std::uint32_t quorum = 2;
     Duration down_after_milliseconds = std::chrono::seconds{30}, failover_timeout = std::chrono::seconds{180};
+    /// 0: the leader repoints all replicas at once, and does not wait for them.
+    std::uint32_t parallel_syncs = 0;
     static void fields(Fields<Config>& f);
   };
   /// Sentinel writes these into its settings file.
@@ -43,8 +46,9 @@ struct Sentinel {
 
   using Serves = List<admin::Reports, Port>;
   using Calls = List<admin::Port>;
-  using Marks = List<SubjectivelyDown, UpAgain, ObjectivelyDown, TriesFailover, Promotes, Switches, Converts,
-                     SplitVote, Tilts, Abstains, QuorumMissed, TiltEnds, DelaysElection, RestartUnsuspected>;
+  using Marks =
+      List<SubjectivelyDown, UpAgain, ObjectivelyDown, TriesFailover, Promotes, Switches, Converts, SplitVote,
+           Tilts, Abstains, QuorumMissed, TiltEnds, DelaysElection, RestartUnsuspected, AwaitsReplicas>;
   enum class Timer : std::uint8_t { tick };
   static constexpr std::string_view timer_names[] = {"tick"};
 
@@ -81,6 +85,8 @@ struct Sentinel {
     bool is_down = false;
     /// The run id in its last answer.
     std::optional<std::int64_t> run_id{};
+    /// Its process has refused a connection since its last answer. A silent server counts as connected.
+    bool is_disconnected = false;
   };
   struct Peer {
     Opinion opinion;
@@ -92,6 +98,19 @@ struct Sentinel {
     LocalTime deadline{};
     Phase phase = Phase::electing;
     NodeId chosen = kNobody;
+  };
+  /// The leader's work after the promotion. A replica is in at most one list, and leaves both once it streams
+  /// from the new primary.
+  struct Repointing {
+    struct Told {
+      NodeId replica;
+      LocalTime at;
+    };
+    LocalTime deadline{};
+    /// In the order in which they get their turn.
+    std::vector<NodeId> waiting{};
+    std::vector<Told> told{};
+    bool has_marked_wait = false;
   };
 
   // Watching the servers: sentinel.cpp.
@@ -119,9 +138,15 @@ struct Sentinel {
   void give_up(Ctx& ctx, const UserText& why);
   void finish_failover(Ctx& ctx, Failover failover);
 
+  // The other replicas after a promotion: repointing.cpp.
+  void begin_repointing(Ctx& ctx, NodeId promoted);
+  void repoint(Ctx& ctx);
+  void note_blocked_replicas(Ctx& ctx);
+
   std::map<NodeId, Server> servers_;
   std::map<NodeId, Peer> peers_;
   std::optional<Failover> failover_;
+  std::optional<Repointing> repointing_;
   bool is_agreed_ = false, has_judged_quorum_ = false, is_tilted_ = false;
   LocalTime next_tick_{}, next_hello_{}, acts_from_{}, stands_from_{};
   /// The end of the last wait that DelaysElection has reported, and the last tick without a quorum.
