@@ -413,7 +413,7 @@ Otras opciones
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
 
-Las 43 opciones: ./netsplit batch --help --all
+Las 44 opciones: ./netsplit batch --help --all
 
 Ejemplos
   ./netsplit batch scenarios/netsplits/two-halves.json --seeds 1..20 -o two-halves.sqlite
@@ -475,6 +475,8 @@ Describir el clúster
                           repetir)
   --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
                           este,oeste,tercera
+  --hosts LISTA           los servidores+árbitros de cada máquina de una base de
+                          datos: 2+1,1+1,0+1
   --lease                 hay un servicio de concesiones fuera de las zonas
   --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
   --roles LISTA           con --nodes: los roles, como en core=3,spot=4
@@ -570,7 +572,7 @@ Otras opciones
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
 
-Las 50 opciones: ./netsplit compare --help --all
+Las 51 opciones: ./netsplit compare --help --all
 
 Ejemplos
   ./netsplit compare two-halves --over 'timeout=2s..4s step 1s' --seeds 1..20
@@ -622,6 +624,8 @@ Describir el clúster
                           repetir)
   --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
                           este,oeste,tercera
+  --hosts LISTA           los servidores+árbitros de cada máquina de una base de
+                          datos: 2+1,1+1,0+1
   --lease                 hay un servicio de concesiones fuera de las zonas
   --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
   --roles LISTA           con --nodes: los roles, como en core=3,spot=4
@@ -972,7 +976,7 @@ Otras opciones
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
 
-Las 41 opciones: ./netsplit review --help --all
+Las 44 opciones: ./netsplit review --help --all
 
 Ejemplos
   ./netsplit review docs/examples/night/application.conf --nodes 3
@@ -1007,6 +1011,8 @@ Describir el clúster
                           repetir)
   --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
                           este,oeste,tercera
+  --hosts LISTA           los servidores+árbitros de cada máquina de una base de
+                          datos: 2+1,1+1,0+1
   --lease                 hay un servicio de concesiones fuera de las zonas
   --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
   --roles LISTA           con --nodes: los roles, como en core=3,spot=4
@@ -1055,6 +1061,10 @@ Elegir los fallos
 
 Leer los ajustes de un sistema real
   -D, --define KEY=VALOR  sustituye una clave, como una opción de la JVM
+  --harmless KEYS         estas claves no cambian ningún resultado, aunque
+                          netsplit no las conozca o no las modele
+  --primary NOMBRE        el primario que se revisa, si Sentinel vigila varios.
+                          Por defecto, el primero
   --product NOMBRE        la versión que usa: akka-2.5, otp-24, patroni-3.0
   --env NOMBRE=VALOR      una variable de los ajustes de Akka, Pekko o Erlang
                           (repetible)

@@ -8,7 +8,8 @@ namespace {
 constexpr ClusterField kMembersField{config::Field::nodes, {"Members", "Miembros"}, "?"},
     kZonesField{config::Field::zones, {"Zones", "Zonas"}, "1"},
     kPauseField{config::Field::longest_pause, {"Longest pause", "Pausa más larga"}, "…s"},
-    kFailoverField{config::Field::failover, {"Failover within", "Plazo de relevo"}, "…s"};
+    kFailoverField{config::Field::failover, {"Failover within", "Plazo de relevo"}, "…s"},
+    kHarmlessField{config::Field::harmless, {"Harmless keys", "Claves inocuas"}, "…"};
 
 constexpr ClusterField kAkkaForm[] = {
     kMembersField,
@@ -50,11 +51,15 @@ std::span<const ClusterField> form_for(const inquiry::Input& input, const std::s
 
 std::vector<ClusterField> cluster_fields(const inquiry::Input& input, const std::string& system) {
   const std::span<const ClusterField> form = form_for(input, system);
-  return {form.begin(), form.end()};
+  std::vector<ClusterField> fields(form.begin(), form.end());
+  if (input.job == inquiry::Job::review && input.settings &&
+      (!input.settings->doubtful_keys().empty() || input.settings->admitted_servers))
+    fields.push_back(kHarmlessField);
+  return fields;
 }
 
 config::FieldNames form_names(std::span<const ClusterField> shown) {
-  std::map<config::Field, Text> labels;
+  std::map<config::Field, Text> labels{{kHarmlessField.field, kHarmlessField.label}};
   for (const auto form :
        std::initializer_list<std::span<const ClusterField>>{kAkkaForm, kPatroniForm, kLogsForm, shown})
     for (const ClusterField& one : form) labels[one.field] = one.label;

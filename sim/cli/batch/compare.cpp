@@ -179,7 +179,7 @@ void check_is_comparison(const std::string& folder) {
 bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, const std::string& folder) {
   for (const char* name : kOutNames) {
     for (const std::string& word : arguments.words()) check_not_input("--out", folder + "/" + name, word);
-    if (!arguments.has("--members") && !arguments.has("--nodes"))
+    if (!describes_members(arguments))
       for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
         check_not_input("--out", folder + "/" + name, scenario.path);
   }

@@ -126,9 +126,14 @@ advice::TypedFields typed_fields(const Arguments& arguments, config::Field first
   return typed;
 }
 
+bool describes_members(const Arguments& arguments) {
+  if (arguments.has("--members") || arguments.has("--nodes")) return true;
+  return arguments.words().empty() && advice::cluster_request(scenario_fields(arguments)).nodes.has_value();
+}
+
 std::optional<MembersPlan> members_plan(const Arguments& arguments, const Terminal& terminal) {
   const bool has_file = arguments.has("--members"), has_nodes = arguments.has("--nodes");
-  if (!has_file && !has_nodes) {
+  if (!describes_members(arguments)) {
     if (arguments.has("--splits")) throw BadInput("--splits", say(kMembersNeeded));
     if (const auto typed = scenario_fields(arguments); !typed.empty())
       throw config::FieldNames{}.error(typed.front().first, say(kMembersNeeded));

@@ -17,6 +17,9 @@ namespace netsplit::cli {
 /// Collects the flags for the fields from `first` to `last`, without any check.
 advice::TypedFields typed_fields(const Arguments& arguments, config::Field first, config::Field last);
 
+/// Whether the flags give the members of a cluster, or their number. Throws BadInput.
+bool describes_members(const Arguments& arguments);
+
 struct MembersPlan {
   advice::Campaign campaign;
   /// The output is a results file of version 0.1.0, which keeps its plan.

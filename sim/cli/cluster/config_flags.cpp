@@ -80,6 +80,7 @@ config::SettingsRequest settings_request(const Arguments& arguments) {
     if (equals == 0 || equals == std::string::npos) throw BadInput("--env", say(kEnvForm));
     request.variables[variable.substr(0, equals)] = variable.substr(equals + 1);
   }
+  request.primary = arguments.value("--primary").value_or("");
   request.defines = arguments.values("--define");
   for (const std::string& define : request.defines)
     if (define.find('=') == std::string::npos) throw BadInput("-D", say(kEnvForm));

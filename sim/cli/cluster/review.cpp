@@ -5,6 +5,7 @@
 #include "sim/base/say.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/batch/members_flags.hpp"
+#include "sim/cli/batch/members_plan.hpp"
 #include "sim/cli/batch/out_folder.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
@@ -39,7 +40,7 @@ constexpr Text kReviewFlagWithoutFileHint{"leave out either the flag or the file
 constexpr Text kReviewUseDefine{"to override a key of the file, use -D KEY=VALUE",
                                 "para sustituir una clave del archivo, use -D CLAVE=VALOR"};
 
-constexpr std::string_view kOnlyWithFile[] = {"--define", "--env", "--strict"};
+constexpr std::string_view kOnlyWithFile[] = {"--define", "--env", "--strict", "--harmless", "--primary"};
 constexpr std::string_view kOnlyWithoutFile[] = {"--system",     "--splits", "--rates", "--print-faults",
                                                  "--strategies", "--over",   "--seeds", "--set"};
 
@@ -100,7 +101,7 @@ int choose_settings(const Arguments& arguments, const Terminal& terminal) {
   for (const std::string_view flag : kOnlyWithFile)
     if (arguments.has(flag)) refuse(flag);
   if (arguments.has("--product") && !arguments.has("--system")) refuse("--product");
-  if (!arguments.has("--nodes") && !arguments.has("--members") && !arguments.has("--print-faults"))
+  if (!describes_members(arguments) && !arguments.has("--print-faults"))
     throw BadInput("review", say(kReviewNeedsInput), say(kReviewNeedsInputHint));
   return compare_command().act(arguments, terminal);
 }
@@ -120,6 +121,21 @@ std::vector<Flag> review_flags() {
        {"override a key, as a flag of the JVM does", "sustituye una clave, como una opción de la JVM"},
        true,
        FlagGroup::settings});
+  flags.push_back(
+      {"--harmless",
+       "",
+       "KEYS",
+       {"these keys change no result, although netsplit does not know or model them",
+        "estas claves no cambian ningún resultado, aunque netsplit no las conozca o no las modele"},
+       true,
+       FlagGroup::settings});
+  flags.push_back({"--primary",
+                   "",
+                   "NAME",
+                   {"the primary to review, if Sentinel monitors several. Default: the first",
+                    "el primario que se revisa, si Sentinel vigila varios. Por defecto, el primero"},
+                   false,
+                   FlagGroup::settings});
   constexpr std::string_view kAsInCompare[] = {"--product", "--env", "--strategies", "--over",
                                                "--seeds",   "--set", "--jobs",       "--quiet"};
   for (const Flag& flag : plan_flags())

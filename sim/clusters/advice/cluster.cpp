@@ -50,6 +50,20 @@ constexpr Text kSeedsNeedAddresses{
     "seed nodes need fixed addresses, which a Deployment does not give",
     "los nodos semilla necesitan direcciones fijas, y un Deployment no las da"};
 
+/// Gives the zones equal numbers of hosts. The first ones get the remainder.
+std::vector<std::size_t> even_sizes(const ClusterRequest& request, std::size_t members) {
+  std::vector<std::size_t> sizes(std::max<std::size_t>(request.zones.size(), 1));
+  config::Hosts hosts = request.hosts;
+  std::erase_if(hosts, [](const config::Host& host) { return host.servers == 0; });
+  // The subject refuses hosts that do not fit.
+  if (total_of(hosts).servers != members || hosts.size() < sizes.size()) hosts.assign(members, {1, 0});
+  std::size_t next = 0;
+  for (std::size_t z = 0; z < sizes.size(); ++z)
+    for (std::size_t left = (hosts.size() + sizes.size() - 1 - z) / sizes.size(); left > 0; --left)
+      sizes[z] += hosts[next++].servers;
+  return sizes;
+}
+
 /// Gives the zones their members in the order of the addresses. Without zones, there is one.
 std::vector<Zone> zones_in_order(const ClusterRequest& request, std::size_t members) {
   const config::FieldNames& names = request.names;
@@ -62,9 +76,7 @@ std::vector<Zone> zones_in_order(const ClusterRequest& request, std::size_t memb
   if (zones.size() > members)
     throw names.error(Field::zones, say(kManyZones, zones.size(), members),
                       say(kManyZonesHint, names.with_value(Field::zones, fmt::to_string(members))));
-  if (sizes.empty())
-    for (std::size_t z = 0; z < zones.size(); ++z)
-      sizes.push_back((members + zones.size() - 1 - z) / zones.size());
+  if (sizes.empty()) sizes = even_sizes(request, members);
   if (sizes.size() != zones.size()) throw names.error(Field::zones, say(kZonesHint));
   if (const std::size_t sum = std::reduce(sizes.begin(), sizes.end()); sum != members)
     throw names.error(Field::zones, say(kZoneSum, sum, members), say(kZonesHint));
@@ -218,6 +230,17 @@ void read_expendable(const std::vector<std::string>& expendable, Cluster& cluste
 }
 
 }  // namespace
+
+config::Hosts hosts_in(const Cluster& cluster) {
+  config::Hosts hosts;
+  for (const NodeSet& machine : cluster.machines) {
+    config::Host& host = hosts.emplace_back();
+    host.servers = set_intersection(machine, cluster.model.everybody()).size();
+    for (const Arbiter& arbiter : cluster.arbiters)
+      host.arbiters += contains(machine, arbiter.host) ? 1U : 0U;
+  }
+  return hosts;
+}
 
 Cluster read_cluster(const ClusterRequest& request) {
   const Subject& subject = subject_of(request.system);

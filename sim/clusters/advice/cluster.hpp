@@ -48,9 +48,15 @@ struct Cluster {
   std::vector<Arbiter> arbiters{};
   bool are_arbiters_assumed = false;
   std::string product{};
+  /// The hosts of the scenarios that are one machine. Each server has a host of its own, because a failover
+  /// manager finds its server by that. The machines with servers are first.
+  std::vector<NodeSet> machines{};
 
   std::size_t size() const { return model.members.size(); }
 };
+
+/// The processes on each of Cluster::machines.
+config::Hosts hosts_in(const Cluster& cluster);
 
 /// Returns the largest cluster of a range. Throws BadInput, with the remedy.
 Cluster read_cluster(const ClusterRequest& request);

@@ -28,6 +28,9 @@ constexpr Text kWorkloadForm{"write deployment or stateful-set", "escriba deploy
 constexpr Text kArbiterForm{
     "name the zone of each arbiter, as in 1,2,3 or east,east,west. The limit is {} arbiters",
     "indique la zona de cada árbitro, como en 1,2,3 o este,este,oeste. El límite es de {} árbitros"};
+constexpr Text kHostsForm{
+    "write SERVERS+ARBITERS for each host, as in 1+1,1+1,0+1. The limit is {} arbiters",
+    "escriba SERVIDORES+ÁRBITROS para cada máquina, como en 1+1,1+1,0+1. El límite es de {} árbitros"};
 constexpr Text kLossForm{
     "write a time from 0s to 100s. The faults last 2 min, so they cannot test a larger loss",
     "escriba un tiempo de 0s a 100s. Los fallos duran 2 min, así que no sirven para probar una pérdida mayor"};
@@ -97,6 +100,14 @@ class FieldReader {
         text_.find('=') != std::string::npos)
       refuse(say(kArbiterForm, kMostArbiters));
     return zones;
+  }
+
+  config::Hosts hosts() const {
+    config::Hosts all = config::hosts_in(text_).value_or(config::Hosts{});
+    if (const config::Host total = total_of(all); total.servers == 0 || total.arbiters > kMostArbiters)
+      refuse(say(kHostsForm, kMostArbiters));
+    std::ranges::stable_sort(all, {}, [](const config::Host& host) { return host.servers == 0; });
+    return all;
   }
 
   Duration time(Duration least, Duration most, const Text& range) const {
@@ -186,9 +197,21 @@ void ClusterRequest::set(Field field, const std::string& text) {
     case Field::system: system = system_called(text, names); break;
     case Field::may_lose: may_lose = read.time(Duration{0}, std::chrono::seconds{100}, kLossForm); break;
     case Field::arbiter_zones: arbiter_zones = read.arbiter_zones(); break;
+    case Field::hosts: hosts = read.hosts(); break;
     case Field::members: members = text; break;
     default: INVARIANT(field == Field::lease, "the field describes a cluster"); has_lease = true;
   }
+}
+
+void ClusterRequest::derive_size() {
+  if (nodes || !members.empty()) return;
+  std::size_t size = total_of(hosts).servers;
+  if (hosts.empty() && std::ranges::count(zones, 0U, &NamedCount::count) == 0)
+    for (const NamedCount& zone : zones) size += zone.count;
+  if (size > clusters::kMostModelled)
+    throw names.error(hosts.empty() ? Field::zones : Field::hosts,
+                      say(kOutOfRange, size, 2, clusters::kMostModelled));
+  if (size > 0) nodes = {size, size};
 }
 
 TypedFields ClusterRequest::spelled() const {
@@ -204,6 +227,7 @@ TypedFields ClusterRequest::spelled() const {
   add(Field::roles, spelling_of(roles));
   add(Field::expendable, spelling_of(expendable));
   add(Field::arbiter_zones, spelling_of(arbiter_zones));
+  add(Field::hosts, config::hosts_text(hosts));
   add(Field::system, system);
   add(Field::discovery, discovery);
   add(Field::faults, faults);
@@ -231,6 +255,7 @@ void ClusterRequest::add_discovery(const config::Settings& settings) {
 ClusterRequest cluster_request(const TypedFields& typed, const config::FieldNames& names) {
   ClusterRequest request{names};
   for (const auto& [field, text] : typed) request.set(field, text);
+  request.derive_size();
   return request;
 }
 

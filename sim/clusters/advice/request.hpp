@@ -15,7 +15,7 @@ namespace netsplit::advice {
 using TypedFields = std::vector<std::pair<Field, std::string>>;
 
 /// The fields up to this one change the scenarios of a study.
-inline constexpr Field kLastScenarioField = Field::arbiter_zones;
+inline constexpr Field kLastScenarioField = Field::hosts;
 
 inline constexpr std::size_t kMostArbiters = 9;
 
@@ -45,6 +45,8 @@ struct ClusterRequest {
   std::vector<ZoneHosts> listed_zones{};
   std::vector<NamedCount> roles{};
   std::vector<std::string> expendable{}, arbiter_zones{};
+  /// The machines of a database. Those with servers are first, and the very first has the primary.
+  config::Hosts hosts{};
   /// As in Study and Restarts, and the path of a catalogue.
   std::string system{}, discovery{}, faults{};
   std::optional<std::string> lease_zone{};
@@ -57,6 +59,8 @@ struct ClusterRequest {
 
   /// Reads one value. A time without a unit is in seconds. Requires a field of the advice. Throws BadInput.
   void set(Field field, const std::string& text);
+  /// Takes `nodes` from the hosts or from the sizes of the zones, unless the user has given the members.
+  void derive_size();
   /// The fields up to kLastScenarioField that have a value. set() reads them back.
   TypedFields spelled() const;
   bool has(Field field) const;

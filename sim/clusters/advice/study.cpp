@@ -163,6 +163,7 @@ Json to_json(const Study& study) {
     stored.add("may-lose-ms", ms(*study.may_lose))
         .add("arbiters", study.arbiters)
         .add("assumed-arbiters", study.are_arbiters_assumed);
+  if (!study.hosts.empty()) stored.add("hosts", config::hosts_text(study.hosts));
   if (!study.product.empty()) stored.add("product", study.product);
   return stored;
 }
@@ -187,6 +188,7 @@ std::optional<Study> study_of(const batch::Plan& plan) {
   for (const Json& text : stored.list("assumed")) study.assumed.push_back(text_in(&text));
   if (stored.has("transport")) study.transport = stored.text("transport");
   if (stored.has("product")) study.product = stored.word("product");
+  if (stored.has("hosts")) study.hosts = config::hosts_in(stored.word("hosts")).value_or(config::Hosts{});
   if (stored.has("present"))
     for (const Json& set : stored.list("present")) study.present.push_back(text_in(&set).en);
   for (const Json& text : stored.list("not-run")) study.not_run.push_back(text_in(&text).en);

@@ -17,6 +17,7 @@
 #include "sim/batch/plan.hpp"
 #include "sim/clusters/advice/ids.hpp"
 #include "sim/clusters/config/field_names.hpp"
+#include "sim/clusters/config/layout.hpp"
 #include "sim/scenario/json.hpp"
 
 namespace netsplit::advice {
@@ -167,6 +168,8 @@ struct Study {
   std::string product{};
   /// Those of the front end that shows the advice. A plan does not store them.
   config::FieldNames names{};
+  /// The machines of a database. Empty if an earlier release made the runs.
+  config::Hosts hosts{};
 
   /// The fault of a trial.
   const Fault& fault_of(TrialIndex trial) const { return faults[trials[trial].fault]; }

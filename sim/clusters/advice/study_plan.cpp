@@ -76,6 +76,7 @@ Study describe_study(const Campaign& campaign) {
   for (const Zone& zone : cluster.zones) study.zones.push_back(zone.members.size());
   study.title = cluster_title(cluster, study);
   study.system = cluster.system;
+  study.hosts = hosts_in(cluster);
   study.is_lease_in_zone = cluster.lease_zone.has_value();
   study.has_lease = study.is_lease_in_zone || campaign.request.has_lease;
   study.times = campaign.times;
@@ -227,7 +228,7 @@ void add_study(const Campaign& campaign, const StudyOptions& options, batch::Pla
     plan.sets.insert(plan.sets.begin(), "/settle=true");
   add_scenarios(campaign, options, plan);
   subject_of(study.system).add_axes(cluster, study, plan);
-  if (plan.scenarios.size() == 1) return;
+  if (plan.scenarios.size() == 1 && !options.is_for_review) return;
   for (const std::string& measure : measures_of(study)) plan.measures.push_back(measure);
   plan.study = to_json(study);
 }

@@ -29,6 +29,8 @@ struct StudyOptions {
   std::string folder;
   /// The user has chosen the seeds.
   bool keeps_seeds = false;
+  /// A review needs the study even for a single scenario, which `compare` shows as a plain table.
+  bool is_for_review = false;
 };
 
 /// Adds the scenarios, and the seeds unless the user has chosen them.

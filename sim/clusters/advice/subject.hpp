@@ -116,7 +116,7 @@ struct Rules {
 };
 
 /// The refused fields of a system without arbiters and writes, and its message.
-inline constexpr Field kStorageFields[] = {Field::may_lose, Field::arbiter_zones};
+inline constexpr Field kStorageFields[] = {Field::may_lose, Field::arbiter_zones, Field::hosts};
 inline constexpr Text kNeedsDatabase{
     "this flag applies only to a database. Add --system postgres or --system redis",
     "esta opción solo vale para una base de datos. Añada --system postgres o --system redis"};

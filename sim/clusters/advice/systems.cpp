@@ -16,7 +16,7 @@ std::string system_called(const std::string& name, const config::FieldNames& nam
                              "escriba postgres, repmgr, redis, pekko o akka"};
   std::string system = lower_case(name);
   if (system == "postgresql" || system == "patroni") system = kPostgres;
-  if (system == "sentinel") system = kRedis;
+  if (system == "sentinel" || system == "valkey") system = kRedis;
   if (std::ranges::count(kDatabases, system) == 0 && system != "pekko" && system != "akka")
     throw names.error(Field::system, say(kSystemForm));
   return system;

@@ -10,6 +10,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/clusters/config/defaults.hpp"
+#include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 #include "sim/clusters/config/known_keys.hpp"
 #include "sim/clusters/config/system_keys.hpp"
@@ -17,7 +18,6 @@
 namespace netsplit::config {
 namespace {
 
-constexpr Text kRightKey{"the right key is {}", "la clave correcta es {}"};
 constexpr Text kOtherDetector{"the cluster uses cluster.failure-detector instead",
                               "el clúster usa cluster.failure-detector en su lugar"};
 constexpr Text kUndefined{"{0} needs the undefined {2:variable|variables} {1}",
@@ -107,6 +107,22 @@ std::string meant_key(std::string_view path) {
   return {};
 }
 
+/// Returns the key of Cluster Bootstrap that a path below the root has the name of, but not the place. Empty
+/// if there is none.
+std::string meant_bootstrap_key(std::string_view path) {
+  constexpr std::string_view kSection = "management.cluster.bootstrap.";
+  const std::string_view name = last_key(path);
+  const bool is_inside = path.starts_with(kSection);
+  const bool is_near = path == name || path.starts_with("management.") || path.starts_with("cluster.") ||
+                       path.starts_with("discovery.") || path.starts_with("bootstrap.");
+  for (const AkkaKey& known : kBootstrapKeys)
+    if (is_near && name == last_key(known.key) && path != known.key) return std::string(known.key);
+  const std::string of_discovery = fmt::format("contact-point-discovery.{}", name);
+  if (is_inside && path.substr(kSection.size()) == name && is_listed_key(Section::bootstrap, of_discovery))
+    return std::string(kSection) + of_discovery;
+  return {};
+}
+
 class OtherKeys {
  public:
   OtherKeys(const std::string& root, const std::set<std::string>& handled, const FieldNames& names,
@@ -154,8 +170,8 @@ class OtherKeys {
           below.starts_with(kResolverKeys) && (settings_.unsupported || !settings_.parameters.has_resolver());
       const Bearing bearing = bearing_of(section, below, value.text.empty() ? "?" : lower_case(value.text));
       if (bearing >= Bearing::decisive && !is_idle)
-        settings_.add_unread(std::string(section == Section::cluster ? listed_part(below) : key),
-                             value.origin, say(bearing == Bearing::unknown ? kUnknownKey : kDecisiveKey));
+        settings_.add_doubtful(std::string(section == Section::cluster ? listed_part(below) : key),
+                               value.origin, say(bearing == Bearing::unknown ? kUnknownKey : kDecisiveKey));
     }
   }
 
@@ -172,6 +188,9 @@ class OtherKeys {
       if (const std::string rest = below.starts_with(repeated) ? below.substr(repeated.size()) : "";
           rest.starts_with("cluster.") || rest.starts_with("coordinated-shutdown."))
         return root_ + rest;
+    if (const std::string key = meant_bootstrap_key(below); !key.empty()) return root_ + key;
+    if (path.starts_with("management.") && std::ranges::count(kBootstrapKeys, path, &AkkaKey::key) > 0)
+      return root_ + path;
     if (!path.starts_with(root_) && !below.starts_with("cluster.") && !below.starts_with(kResolverKeys) &&
         below != kProviderKey)
       return "";

@@ -19,14 +19,22 @@ constexpr Text kWantsNumber{"{} needs a whole number from {} to {}, without a un
     kWithoutKeyHint{"to review the other settings, remove this line from a copy",
                     "para revisar los demás ajustes, quite esta línea en una copia"},
     kAllAlike{"All hosts have these settings.", "Todas las máquinas tienen estos ajustes."},
+    kNewKey{
+        "netsplit does not know this key, and its name is not about replication, persistence or failover",
+        "netsplit no conoce esta clave, y su nombre no trata de la replicación, la persistencia ni el relevo"},
     kMisspeltKey{"this key is unknown. Did you mean {}?", "esta clave no existe. ¿Quiso decir {}?"};
 
-constexpr std::pair<std::string_view, std::string_view> kFormerKeys[] = {
+/// The spellings of former versions and of Valkey.
+constexpr std::pair<std::string_view, std::string_view> kOtherSpellings[] = {
     {"master_start_timeout", "primary_start_timeout"},
     {"master_stop_timeout", "primary_stop_timeout"},
     {"min-slaves-to-write", "min-replicas-to-write"},
     {"min-slaves-max-lag", "min-replicas-max-lag"},
     {"slaveof", "replicaof"},
+    {"repl-ping-slave-period", "repl-ping-replica-period"},
+    {"primaryauth", "masterauth"},
+    {"primaryuser", "masteruser"},
+    {"sentinel.primary-reboot-down-after-period", "sentinel.master-reboot-down-after-period"},
     {"sentinel.known-slave", "sentinel.known-replica"}};
 
 bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
@@ -102,14 +110,28 @@ std::vector<std::string> conf_words(std::string_view line) {
 }
 
 void DatabaseEntries::put(std::string key, Entry entry) {
-  for (const auto& [former, now] : kFormerKeys)
-    if (key == former) key = now;
+  for (const auto& [other, usual] : kOtherSpellings)
+    if (key == other) key = usual;
   if (key.starts_with("slave-")) key.replace(0, key.find('-'), "replica");
   entry.value = lower_case(entry.value);
   Entry& kept = entries_.emplace(key, entry).first->second;
   if (entry.rank >= kept.rank) std::swap(kept, entry);
-  if (kept.value != entry.value && is_modelled(key))
-    settings.no_effect.push_back({key, entry.origin, "", say(kReplacedValue)});
+  if (kept.value != entry.value) put_overridden(key, std::move(entry), say(kReplacedValue));
+}
+
+void DatabaseEntries::put_overridden(const std::string& key, Entry entry, const UserText& why) {
+  entry.value = lower_case(entry.value);
+  if (is_modelled(key)) overridden_.push_back({key, std::move(entry), why});
+}
+
+bool DatabaseEntries::equals_result(const std::string& key, const Entry& entry) const try {
+  if (const Entry* const counting = find(key))
+    return counting->value == entry.value ||
+           (switch_in(entry.value) && switch_in(entry.value) == switch_in(counting->value));
+  const DatabaseKey& known = *std::ranges::find(database_keys(), key, &DatabaseKey::key);
+  return without_defaults({{std::string(known.parameter), parameter_value(known, entry)}}).empty();
+} catch (const BadInput&) {
+  return false;  // A wrong value is no error where it has no effect.
 }
 
 const DatabaseEntries::Entry* DatabaseEntries::find(std::string_view key) const {
@@ -138,14 +160,17 @@ void DatabaseEntries::reject(const std::string& key) {
 void DatabaseEntries::note_other(const Lookup& lookup, const Entry& entry) {
   const Bearing bearing = bearing_of(lookup.section, lookup.key, entry.value);
   if (bearing == Bearing::none) return;
-  if (bearing != Bearing::unknown &&
+  const std::string_view meant = misspelt_key(lookup.listed_as, settings.product.family);
+  const bool is_new = bearing == Bearing::unknown && entry.is_printed && meant.empty() &&
+                      !is_about_failover(lookup.section, lookup.key);
+  if ((bearing != Bearing::unknown || is_new) &&
       std::ranges::count(settings.not_modelled, lookup.listed_as, &KeyNote::key) == 0)
-    settings.not_modelled.push_back({lookup.listed_as, entry.origin});
-  if (bearing == Bearing::slight) return;
+    settings.not_modelled.push_back({is_plain_key(lookup.listed_as) ? lookup.listed_as : "…", entry.origin,
+                                     "", is_new ? say(kNewKey) : UserText{}});
+  if (bearing == Bearing::slight || is_new) return;
   UserText remark = say(bearing == Bearing::unknown ? kUnknownKey : kDecisiveKey);
-  if (const std::string_view meant = misspelt_key(lookup.listed_as, settings.product.family); !meant.empty())
-    settings.warnings.add(warning_at(entry.origin, remark = say(kMisspeltKey, meant)));
-  settings.add_unread(lookup.listed_as, entry.origin, remark);
+  if (!meant.empty()) settings.warnings.add(warning_at(entry.origin, remark = say(kMisspeltKey, meant)));
+  settings.add_doubtful(lookup.listed_as, entry.origin, remark);
 }
 
 Settings DatabaseEntries::finish(const std::function<Lookup(const std::string&)>& lookup_of) {
@@ -165,6 +190,9 @@ Settings DatabaseEntries::finish(const std::function<Lookup(const std::string&)>
   }
   for (const auto& [key, entry] : entries_)
     if (!is_modelled(key)) note_other(lookup_of(key), entry);
+  for (const Overridden& one : overridden_)
+    if (!equals_result(one.key, one.entry))
+      settings.no_effect.push_back({one.key, one.entry.origin, "", one.why});
   values = without_defaults(values);
   return std::move(settings);
 }

@@ -28,6 +28,8 @@ class DatabaseEntries {
     std::pair<int, int> rank{};
     /// A YAML alias has brought it here.
     bool is_copy = false;
+    /// A running server has printed it.
+    bool is_printed = false;
   };
   /// Where a key that netsplit does not model is looked up, and the name under which it is listed.
   struct Lookup {
@@ -38,6 +40,8 @@ class DatabaseEntries {
   explicit DatabaseEntries(const Product& product) : settings{product} {}
 
   void put(std::string key, Entry entry);
+  /// Lists a modelled key as without effect, unless the value that counts is the same.
+  void put_overridden(const std::string& key, Entry entry, const UserText& why);
   /// Null if the files do not set the key.
   const Entry* find(std::string_view key) const;
   std::string value(std::string_view key) const { return find(key) != nullptr ? find(key)->value : ""; }
@@ -57,7 +61,14 @@ class DatabaseEntries {
 
  private:
   void note_other(const Lookup& lookup, const Entry& entry);
+  bool equals_result(const std::string& key, const Entry& entry) const;
 
+  struct Overridden {
+    std::string key;
+    Entry entry;
+    UserText why;
+  };
+  std::vector<Overridden> overridden_;
   std::map<std::string, Entry, std::less<>> entries_;
 };
 
@@ -65,7 +76,8 @@ class DatabaseEntries {
 Settings patroni_settings(const std::vector<DatabaseFile>& files, const Product& product,
                           const FieldNames& names);
 Settings repmgr_settings(const std::vector<DatabaseFile>& files, const Product& product);
-Settings redis_settings(const std::vector<DatabaseFile>& files, const Product& product);
+Settings redis_settings(const std::vector<DatabaseFile>& files, const Product& product,
+                        const SettingsRequest& request);
 
 /// Whether the values have Patroni's settings at a place that patroni_settings() reads.
 bool has_patroni_section(const std::vector<YamlValue>& values);

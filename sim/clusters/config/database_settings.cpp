@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/database_reader.hpp"
 #include "sim/clusters/config/formats.hpp"
@@ -24,8 +25,8 @@ constexpr Text kTwoManagers{"these are settings of {}, but {} has settings of {}
     kLiveRepmgr{"review the repmgr.conf of a running server. `ps -C repmgrd -o args` shows its path",
                 "revise el repmgr.conf de un servidor en marcha. `ps -C repmgrd -o args` muestra su ruta"},
     kLiveRedis{
-        "review the live settings: on a server, run `redis-cli CONFIG GET '*' | paste -d' ' - - > redis.conf`. Add the sentinel.conf of a running sentinel, whose path `redis-cli -p 26379 INFO server` shows",
-        "revise los ajustes en uso: en un servidor, ejecute `redis-cli CONFIG GET '*' | paste -d' ' - - > redis.conf`. Añada el sentinel.conf de un centinela en marcha, cuya ruta muestra `redis-cli -p 26379 INFO server`"};
+        "review the live settings: on a server, run `redis-cli CONFIG GET '*' > redis.conf`. Add the sentinel.conf of a running sentinel, whose path `redis-cli -p 26379 INFO server` shows",
+        "revise los ajustes en uso: en un servidor, ejecute `redis-cli CONFIG GET '*' > redis.conf`. Añada el sentinel.conf de un centinela en marcha, cuya ruta muestra `redis-cli -p 26379 INFO server`"};
 
 constexpr std::pair<std::string_view, Family> kTellingKeys[] = {{"loop_wait", Family::patroni},
                                                                 {"retry_timeout", Family::patroni},
@@ -35,6 +36,8 @@ constexpr std::pair<std::string_view, Family> kTellingKeys[] = {{"loop_wait", Fa
                                                                 {"dcs", Family::patroni},
                                                                 {"patroni", Family::patroni},
                                                                 {"failsafe_mode", Family::patroni},
+                                                                {"maximum_lag_on_failover", Family::patroni},
+                                                                {"use_pg_rewind", Family::patroni},
                                                                 {"conninfo", Family::repmgr},
                                                                 {"promote_command", Family::repmgr},
                                                                 {"reconnect_attempts", Family::repmgr},
@@ -45,22 +48,48 @@ constexpr std::pair<std::string_view, Family> kTellingKeys[] = {{"loop_wait", Fa
                                                                 {"slaveof", Family::redis},
                                                                 {"requirepass", Family::redis},
                                                                 {"masterauth", Family::redis},
+                                                                {"primaryauth", Family::redis},
                                                                 {"min-replicas-to-write", Family::redis},
                                                                 {"min-slaves-to-write", Family::redis},
                                                                 {"min-replicas-max-lag", Family::redis},
                                                                 {"dbfilename", Family::redis},
                                                                 {"maxmemory", Family::redis},
                                                                 {"protected-mode", Family::redis},
-                                                                {"redis", Family::redis}};
+                                                                {"redis", Family::redis},
+                                                                {"valkey", Family::redis}};
 
 bool is_patroni_json(std::string_view text) {
+  constexpr std::string_view kPlaces[] = {"/loop_wait",
+                                          "/retry_timeout",
+                                          "/synchronous_mode",
+                                          "/failsafe_mode",
+                                          "/maximum_lag_on_failover",
+                                          "/postgresql/use_pg_rewind",
+                                          "/postgresql/use_slots",
+                                          "/postgresql/parameters"};
+  const bool has_key = std::ranges::any_of(kPlaces, [&](std::string_view place) {
+    return text.find(fmt::format("\"{}\"", place.substr(place.rfind('/') + 1))) != std::string_view::npos;
+  });
   Problems ignored;
-  const auto tree = text.find("\"loop_wait\"") == std::string_view::npos &&
-                            text.find("\"synchronous_mode\"") == std::string_view::npos
-                        ? std::nullopt
-                        : read_json(text, "", ignored);
-  return tree && (tree->find("loop_wait") != nullptr || tree->find("synchronous_mode") != nullptr ||
-                  tree->at("/bootstrap/dcs") != nullptr || tree->at("/spec/patroni") != nullptr);
+  const auto tree = has_key ? read_json(text, "", ignored) : std::nullopt;
+  const auto has = [&](std::string_view place) { return tree->at(std::string(place)) != nullptr; };
+  return tree && (std::ranges::any_of(kPlaces, has) || has("/bootstrap/dcs") || has("/spec/patroni"));
+}
+
+/// `patronictl show-config` prints only the keys that the cluster has stored, and none of them may be
+/// telling.
+bool has_only_dynamic_keys(std::string_view text) {
+  bool has_setting = false;
+  while (!text.empty()) {
+    const std::string_view line = take_line(text), key = line.substr(0, line.find(':'));
+    const bool is_setting = std::ranges::any_of(database_keys(), [&](const DatabaseKey& known) {
+      return known.family == Family::patroni && known.key == key && key != line;
+    });
+    has_setting = has_setting || is_setting || key == "  parameters" || key == "  use_slots";
+    if (!line.empty() && is_letter(line[0]) && !is_setting && key != "postgresql" && key != "slots")
+      return false;
+  }
+  return has_setting;
 }
 
 }  // namespace
@@ -84,7 +113,7 @@ std::optional<Family> database_of(const SourceFile& file) {
         !found && name.stem() == key && (family == Family::patroni) != (name.extension() == ".conf") &&
         file.text.find('{') == std::string::npos)
       found = family;
-  return found;
+  return !found && has_only_dynamic_keys(file.text) ? Family::patroni : found;
 }
 
 bool is_around_settings(const DatabaseFile& file) try {
@@ -102,7 +131,8 @@ bool is_around_settings(const DatabaseFile& file) try {
 std::optional<Family> database_named_in(std::string_view text) {
   constexpr std::pair<std::string_view, Family> kNames[] = {
       {"patroni", Family::patroni}, {"spilo", Family::patroni}, {"repmgr", Family::repmgr},
-      {"sentinel", Family::redis},  {"redis", Family::redis},   {"postgres", Family::patroni}};
+      {"sentinel", Family::redis},  {"redis", Family::redis},   {"valkey", Family::redis},
+      {"postgres", Family::patroni}};
   const std::string lower = lower_case(text);
   const auto has = [&](std::string_view name) { return lower.find(name) != std::string::npos; };
   if (has("akka") || has("pekko")) return {};
@@ -139,7 +169,8 @@ Settings database_settings(const std::vector<DatabaseFile>& files, const Setting
                 say(kOneManagerHint));
   const Product product = request.product.value_or(Product{first.family});
   if (first.family == Family::patroni) return patroni_settings(files, product, request.names);
-  return first.family == Family::repmgr ? repmgr_settings(files, product) : redis_settings(files, product);
+  return first.family == Family::repmgr ? repmgr_settings(files, product)
+                                        : redis_settings(files, product, request);
 }
 
 }  // namespace netsplit::config

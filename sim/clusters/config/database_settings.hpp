@@ -15,6 +15,7 @@ inline constexpr const char *kSynchronousMode = "patroni.synchronous-mode",
                             *kSynchronousCommit = "patroni.synchronous-commit",
                             *kAdjustsTimers = "patroni.adjusts-timers",
                             *kRepmgrFence = "repmgr.child-nodes-connected-min-count";
+inline constexpr const char* kAllowlistKey = "restapi.allowlist";
 /// The first versions of Patroni that correct their timers, and that have quorum commit.
 inline constexpr Version kAdjustingPatroni{3, 2, 0}, kQuorumPatroni{4, 0, 0};
 
@@ -25,6 +26,8 @@ struct DatabaseFile {
   bool is_partial = false;
   /// The key of a text inside YAML. Otherwise empty.
   std::string key{};
+  /// It is the output of CONFIG GET.
+  bool is_printed = false;
 
   /// Whether the program itself could open it: it is neither standard input nor a text inside YAML.
   bool is_plain_file() const { return key.empty() && !is_partial && source.path != "stdin"; }

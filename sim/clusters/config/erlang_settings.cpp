@@ -20,6 +20,9 @@ constexpr Text kOtpDefaults{"Other keys have the defaults of {}",
                             "Las demás claves tienen los valores por defecto de {}"};
 constexpr Text kRecentOtp{"Erlang/OTP 25 and later", "Erlang/OTP 25 y posteriores"};
 constexpr Text kOutsideKernel{"it belongs to the application kernel", "pertenece a la aplicación kernel"};
+constexpr Text kTooLateForKernel{
+    "Elixir reads runtime.exs after the kernel has started, so a release refuses to boot unless it has reboot_system_after_config. Write -kernel {} VALUE into vm.args",
+    "Elixir lee runtime.exs cuando el kernel ya ha arrancado, así que una release se niega a arrancar si no tiene reboot_system_after_config. Escriba -kernel {} VALOR en vm.args"};
 constexpr Text kOverridden{"{}:{} overrides it", "prevalece {}:{}"};
 constexpr Text kPlaceholder{
     "{} is a placeholder or an expression, so netsplit uses its default",
@@ -94,6 +97,8 @@ class ErlangReader {
   void read(const SourceFile& file, Format format) {
     if (format == Format::elixir || file.path.ends_with(".eex")) settings_.is_elixir = true;
     file_ = file.path;
+    is_runtime_file_ =
+        format == Format::elixir && std::filesystem::path(file.path).filename() == "runtime.exs";
     is_rabbit = is_rabbit || format == Format::rabbitmq || file.text.find("RABBITMQ_") != std::string::npos;
     if (format != Format::erlang_terms) return read_tokens(tokens_of(file, format), format);
     for (const Term& list : read_terms(file))
@@ -136,7 +141,7 @@ class ErlangReader {
         note_application({application = word.substr(1), tokens[t].line});
         if (word == "-args_file" || word == "-config") note_further_file(tokens[t].line);
       }
-      read_key(application, tokens[t], value);
+      if (!is_runtime_file_ || application != "kernel") read_key(application, tokens[t], value);
       if (word == "kernel" || word == "-kernel") note_kernel_keys(tokens, t, format);
     }
   }
@@ -161,10 +166,13 @@ class ErlangReader {
   }
 
   void note_if_unread(const Token& key) {
+    if (is_runtime_file_)
+      return settings_.no_effect.push_back(
+          {std::string(key.text), {file_, key.line}, "", say(kTooLateForKernel, printable(key.text))});
     const Bearing bearing = bearing_of(Section::kernel, key.text, "?");
     if (bearing >= Bearing::decisive && std::ranges::count(kErlangKeys, key.text, &ErlangKey::key) == 0)
-      settings_.add_unread(std::string(key.text), {file_, key.line},
-                           say(bearing == Bearing::unknown ? kUnknownKey : kDecisiveKey));
+      settings_.add_doubtful(std::string(key.text), {file_, key.line},
+                             say(bearing == Bearing::unknown ? kUnknownKey : kDecisiveKey));
   }
 
   void warn(std::string_view key, const Origin& origin, const UserText& text) {
@@ -204,10 +212,9 @@ class ErlangReader {
   }
 
   void note_misspelling(std::string_view word, const Origin& origin) {
-    constexpr Text kMeant{"the right key is {}", "la clave correcta es {}"};
     for (const ErlangKey& known : kErlangKeys)
       if (std::abs(std::ssize(word) - std::ssize(known.key)) <= 2 && nearest(word, std::span(&known.key, 1)))
-        return settings_.no_effect.push_back({std::string(word), origin, "", say(kMeant, known.key)});
+        return settings_.no_effect.push_back({std::string(word), origin, "", say(kRightKey, known.key)});
   }
 
   /// Expands $NAME, ${NAME} and ${NAME:-DEFAULT}.
@@ -236,14 +243,17 @@ class ErlangReader {
         fmt::format("{} ", known.choices).find(" " + *value + " ") == std::string::npos)
       refuse_at(origin, say(kNotAChoice, known.key, known.choices));
     if (const auto parameter = std::ranges::find(settings_.read, "connect_all", &KeyNote::key);
-        known.key == "-connect_all" && parameter != settings_.read.end())
-      return settings_.no_effect.push_back(
-          {std::string(known.key), origin, "",
-           say(kOverridden, parameter->origin.file, parameter->origin.line)});
+        known.key == "-connect_all" && parameter != settings_.read.end()) {
+      if (parameter->value != *value)
+        settings_.no_effect.push_back({std::string(known.key), origin, "",
+                                       say(kOverridden, parameter->origin.file, parameter->origin.line)});
+      return;
+    }
     if (const auto earlier = std::ranges::find(settings_.read, known.key, &KeyNote::key);
         earlier != settings_.read.end()) {
-      settings_.no_effect.push_back(
-          {earlier->key, earlier->origin, "", say(kOverridden, origin.file, origin.line)});
+      if (earlier->value != *value)
+        settings_.no_effect.push_back(
+            {earlier->key, earlier->origin, "", say(kOverridden, origin.file, origin.line)});
       settings_.read.erase(earlier);
     }
     settings_.read.push_back({std::string(known.key), origin, *value});
@@ -253,6 +263,8 @@ class ErlangReader {
   const SettingsRequest& request_;
   Settings& settings_;
   std::string file_;
+  /// The file cannot configure the kernel.
+  bool is_runtime_file_ = false;
 };
 
 }  // namespace

@@ -34,9 +34,11 @@ enum class Field : std::uint8_t {
   system,
   may_lose,
   arbiter_zones,
+  hosts,
   // Other fields of the advice.
   members,
   lease,
+  harmless,
   exhaustive,
   rates,
   set,
@@ -44,6 +46,7 @@ enum class Field : std::uint8_t {
   strategies,
   // Settings files.
   product,
+  primary,
   env,
   config,
   // Logs.

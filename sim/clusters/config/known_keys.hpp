@@ -3,6 +3,7 @@
 // not understood.
 
 #include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "sim/base/text.hpp"
@@ -23,7 +24,7 @@ enum class Section : std::uint8_t {
 
 enum class Bearing : std::uint8_t {
   none,
-  slight,    ///< it may move a time a little, or choose among equal servers
+  slight,    ///< it may move a time, choose among equal servers, or matter in a fault that is not tested
   decisive,  ///< with this value, it can change the result
   unknown,
 };
@@ -32,9 +33,17 @@ enum class Bearing : std::uint8_t {
 inline constexpr Text kDecisiveKey{"it affects a failover, and netsplit does not model it",
                                    "afecta al relevo, y netsplit no la modela"},
     kUnknownKey{"netsplit does not know this key", "netsplit no conoce esta clave"};
+inline constexpr Text kRightKey{"the right key is {}", "la clave correcta es {}"};
 
 /// `value` is in lower case. O(length of the section's lists).
 Bearing bearing_of(Section section, std::string_view key, std::string_view value);
+
+/// Whether a word in the name of an unknown key is about replication, persistence or failover. Nothing else
+/// is known about the keys of a later release.
+bool is_about_failover(Section section, std::string_view key);
+
+/// Whether the section's lists have this very key, and not only a pattern that fits it.
+bool is_listed_key(Section section, std::string_view key);
 
 /// Whether the text fits the pattern, whose one `*` stands for any characters.
 bool fits_pattern(std::string_view text, std::string_view pattern);

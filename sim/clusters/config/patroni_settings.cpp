@@ -11,6 +11,8 @@
 #include "sim/clusters/config/database_reader.hpp"
 #include "sim/clusters/config/formats.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
+#include "sim/clusters/config/patroni_hosts.hpp"
+#include "sim/clusters/config/patroni_places.hpp"
 
 namespace netsplit::config {
 namespace {
@@ -74,7 +76,7 @@ bool has_section_at(const std::vector<YamlValue>& values, std::string_view root)
     const std::string_view key = std::string_view(one.path).substr(root.size());
     return is_patroni_key(key) || key == "scope" ||
            is_below(key, {kBootstrapped, kParameters, "restapi.", "etcd.host", "etcd3.host", "dcs.",
-                          "dynamicConfiguration."});
+                          "dynamicConfiguration.", "postgresql.use_slots"});
   });
 }
 
@@ -116,8 +118,9 @@ std::string patroni_key_of(const YamlValue& value, Wrapping wrapping) {
 /// An unknown section is listed once, by its own name.
 DatabaseEntries::Lookup patroni_lookup(const std::string& key) {
   if (key.starts_with(kParameters)) return {Section::postgres, key.substr(kParameters.size()), key};
-  const bool is_known_section = is_below(key, {"postgresql.", "watchdog.", "tags.", "etcd.", "etcd3."});
-  return {Section::patroni, key.starts_with("etcd3.") ? "etcd" + key.substr(key.find('.')) : key,
+  const bool is_known_section =
+      is_below(key, {"postgresql.", "watchdog.", "tags.", "etcd.", "etcd3.", "restapi."});
+  return {Section::patroni, listed_patroni_key(key),
           key.substr(0, key.find('.', is_known_section ? key.find('.') + 1 : 0))};
 }
 
@@ -138,10 +141,18 @@ class PatroniReader {
   }
 
   Settings read(const FieldNames& names) {
-    has_live_values_ = std::ranges::any_of(files_, [](const File& file) { return file.is_live(); });
+    for (auto file = files_.begin(); file != files_.end(); ++file) {
+      const bool precedes_other = std::next(file) != files_.end();
+      file->is_live = file->is_dynamic() && !(precedes_other && file->may_be_changes());
+    }
+    entries_.settings.is_complete = std::ranges::any_of(files_, [](const File& file) {
+      return file.is_live && (file.has_key({"ttl"}) || file.is_printed());
+    });
+    has_live_values_ = std::ranges::any_of(files_, &File::is_live);
     for (std::size_t f = 0; f < files_.size(); ++f) add(files_[f], -static_cast<int>(f));
     Settings& settings = entries_.settings;
     read_synchronous_mode();
+    hosts_.describe(entries_);
     if (entries_.is_on("pause")) entries_.reject("pause");
     if (!standby_key_.empty()) entries_.reject(standby_key_);
     if (auto& refusal = settings.unsupported; refusal && refusal->key == standby_key_)
@@ -162,6 +173,8 @@ class PatroniReader {
     const SourceFile* source;
     std::vector<YamlValue> values;
     Wrapping wrapping;
+    /// It has all dynamic settings, as the output of `patronictl show-config` does.
+    bool is_live = false;
 
     bool has_key(std::initializer_list<std::string_view> starts) const {
       return std::ranges::any_of(
@@ -171,8 +184,19 @@ class PatroniReader {
       return wrapping != Wrapping::manifest &&
              has_key({"scope", "restapi.", "bootstrap.", "postgresql.data_dir"});
     }
-    /// It has all dynamic settings, as the output of `patronictl show-config` does.
-    bool is_live() const { return wrapping == Wrapping::none && !is_local() && has_key({"ttl"}); }
+    bool is_dynamic() const { return wrapping == Wrapping::none && !is_local(); }
+    /// Patroni prints JSON, or YAML with sorted keys and without a comment.
+    bool is_printed() const {
+      const std::string& text = source->text;
+      const auto top_key = [](const YamlValue& one) { return one.path.substr(0, one.path.find('.', 1)); };
+      return is_dynamic() && !text.starts_with('#') && text.find("\n#") == std::string::npos &&
+             (text.find_first_not_of(" \n") == text.find('{') || std::ranges::is_sorted(values, {}, top_key));
+    }
+    /// A user tries a change by naming a file with only those keys before the others.
+    bool may_be_changes() const {
+      constexpr std::size_t kMostChanges = 2;
+      return !has_key({"ttl"}) && (!is_printed() || values.size() <= kMostChanges);
+    }
   };
 
   /// Throws BadInput.
@@ -207,7 +231,11 @@ class PatroniReader {
 
   /// `order` is lower for a later file.
   void add(const File& file, int order) {
-    const bool is_local = file.is_local(), is_live = file.is_live();
+    const bool is_local = file.is_local(), is_printed = file.is_printed();
+    // A chart or a playbook may move its keys to their places.
+    const bool is_for_patroni =
+        file.wrapping == Wrapping::none && (is_local || is_printed || file.has_key({"ttl"}));
+    const bool is_live = file.is_live && is_for_patroni;
     const PatroniLayer layer = is_local                          ? kFromLocal
                                : file.wrapping == Wrapping::none ? kFromDynamic
                                                                  : kFromManifest;
@@ -218,22 +246,33 @@ class PatroniReader {
       if (is_bootstrap) key.erase(0, kBootstrapped.size());
       if (key.starts_with(kParameters)) key = lower_case(key);
       const PatroniLayer own = is_bootstrap ? kFromBootstrap : layer;
-      const bool is_modelled = entries_.is_modelled(key);
+      const std::optional<MisplacedKey> misplaced = misplaced_patroni_key(key);
       if (key.empty()) {
         note_outside(one, origin);
       } else if (one.is_replaced || (has_live_values_ && own < kFromDynamic)) {
-        if (is_modelled) ignore(key, origin, say(one.is_replaced ? kReplacedValue : kLiveValuesWin));
+        entries_.put_overridden(key, {one.text, origin},
+                                say(one.is_replaced ? kReplacedValue : kLiveValuesWin));
       } else if (entries_.is_modelled(one.key) && !key.starts_with("x-") &&
                  (key != one.key || own == kFromLocal)) {
         ignore(one.key, origin, say(kOnlyDynamic), true);
-      } else if (is_below(key, {"watchdog.", "tags."}) && (own <= kFromManifest || is_live)) {
+      } else if (misplaced && is_for_patroni) {
+        const bool needs_store = is_local && misplaced->place != KeyPlace::local_file &&
+                                 (is_bootstrap || misplaced->place == KeyPlace::store);
+        if (std::ranges::count(entries_.settings.no_effect, misplaced->key, &KeyNote::key) == 0)
+          ignore(misplaced->key, origin,
+                 say(kRightKey, std::string(needs_store ? kBootstrapped : "") + misplaced->right));
+      } else if (misplaced && !misplaced->has_bearing) {
+        continue;
+      } else if (is_below(key, {"watchdog.", "tags.", kAllowlistKey}) && (own <= kFromManifest || is_live)) {
         ignore(key, origin, say(kOnlyLocal), true);
       } else if (one.path == ".spec.patroni.dynamicConfiguration.ttl" ||
                  one.path == ".spec.patroni.dynamicConfiguration.loop_wait") {
         ignore(key, origin,
                say(kSetByOperator, key == "ttl" ? "leaderLeaseDurationSeconds" : "syncPeriodSeconds"));
       } else {
-        entries_.put(key, {one.text, origin, {own, order}, one.is_copy});
+        hosts_.add(key, one.text, origin, order);
+        if (key != kAllowlistKey)
+          entries_.put(key, {one.text, origin, {own, order}, one.is_copy, is_printed});
         if (key.starts_with("standby_cluster.")) standby_key_ = key;
         if (key == "citus.group") citus_ = origin;
       }
@@ -271,7 +310,10 @@ class PatroniReader {
     // A proxy or a template stands for any number of members.
     const bool is_open = entries_.is_on("etcd.use_proxies") || entries_.is_on("etcd3.use_proxies") ||
                          std::ranges::any_of(stores, is_placeholder);
-    if (store && !is_open && !settings.arbiters) settings.arbiters = {stores.size(), *store};
+    if (store && !is_open && !settings.arbiters) {
+      settings.arbiters = {stores.size(), *store};
+      hosts_.add_stores(stores, store->origin);
+    }
     if (servers > 0 && !settings.servers) settings.servers = {servers, *replicas};
     if (file.wrapping == Wrapping::manifest)
       settings.add_unread("spec.patroni", {file.source->path}, say(kOperatorStore));
@@ -303,6 +345,7 @@ class PatroniReader {
 
   DatabaseEntries entries_;
   std::vector<File> files_;
+  PatroniHosts hosts_;
   bool has_live_values_ = false;
   /// A key below standby_cluster. May be empty.
   std::string standby_key_;

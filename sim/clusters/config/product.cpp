@@ -12,9 +12,10 @@ namespace {
 
 constexpr Text kNoProduct{"{} is not a known product", "{} no es un producto conocido"};
 constexpr Text kNoProductHint{
-    "write pekko, akka, akka.net, otp, rabbitmq, patroni, repmgr or redis. A version may follow: akka-2.5, otp-24, patroni-3.0",
-    "escriba pekko, akka, akka.net, otp, rabbitmq, patroni, repmgr o redis. Puede añadir la versión: akka-2.5, otp-24, patroni-3.0"};
+    "write pekko, akka, akka.net, otp, rabbitmq, patroni, repmgr, redis or valkey. A version may follow: akka-2.5, otp-24, patroni-3.0",
+    "escriba pekko, akka, akka.net, otp, rabbitmq, patroni, repmgr, redis o valkey. Puede añadir la versión: akka-2.5, otp-24, patroni-3.0"};
 
+constexpr std::string_view kValkey = "valkey";
 /// By Family.
 constexpr std::string_view kFamilies[] = {"pekko",    "akka",    "akka.net", "otp",
                                           "rabbitmq", "patroni", "repmgr",   "redis"};
@@ -28,7 +29,7 @@ std::string_view Product::resolver_class() const {
 }
 
 std::string Product::name() const {
-  std::string text(kFamilies[static_cast<std::size_t>(family)]);
+  std::string text(is_valkey ? kValkey : kFamilies[static_cast<std::size_t>(family)]);
   for (std::size_t i = 0; i < version.size() && version[i] != kLatest; ++i)
     text += fmt::format("{}{}", i == 0 ? '-' : '.', version[i]);
   return text;
@@ -36,9 +37,10 @@ std::string Product::name() const {
 
 Product read_product(std::string_view text) {
   const std::size_t end = std::min(text.find_first_of("- "), text.size());
-  const std::string name = lower_case(text.substr(0, end));
+  std::string name = lower_case(text.substr(0, end));
+  Product product{.is_valkey = name == kValkey};
+  if (product.is_valkey) name = "redis";
   const auto* const known = std::ranges::find(kFamilies, name == "erlang" ? "otp" : name);
-  Product product;
   std::string_view rest = std::string_view(text).substr(end);
   for (int& part : product.version) {
     if (rest.size() < 2) break;

@@ -17,6 +17,8 @@ using Version = std::array<int, 3>;
 struct Product {
   Family family = Family::pekko;
   Version version{kLatest, kLatest, kLatest};
+  /// Valkey is of the family of Redis.
+  bool is_valkey = false;
 
   bool is_erlang() const { return family == Family::erlang || family == Family::rabbitmq; }
   bool is_database() const { return family >= Family::patroni; }

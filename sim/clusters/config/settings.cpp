@@ -62,18 +62,57 @@ double Parameters::number(std::string_view parameter) const {
   return own ? *own : default_number(parameter);
 }
 
+bool is_plain_key(std::string_view key) {
+  constexpr std::size_t kLongestKey = 100;
+  return key.size() <= kLongestKey && std::ranges::all_of(key, [](char c) {
+           return is_letter(c) || is_digit(c) || std::string_view("-_.*+").find(c) != std::string_view::npos;
+         });
+}
+
 void Settings::add_unread(UnreadNote::Part part, const Origin& origin, UserText remark) {
-  constexpr std::size_t kLongestKey = 100, kMostUnread = 1000;
-  const auto is_odd = [](char c) {
-    return !is_letter(c) && !is_digit(c) && std::string_view("-_.*+").find(c) == std::string_view::npos;
-  };
-  if (auto* const key = std::get_if<std::string>(&part);
-      key != nullptr && (key->size() > kLongestKey || std::ranges::any_of(*key, is_odd)))
-    *key = "…";
+  constexpr std::size_t kMostUnread = 1000;
+  if (auto* const key = std::get_if<std::string>(&part); key != nullptr && !is_plain_key(*key)) *key = "…";
   if (unread.size() < kMostUnread && std::ranges::none_of(unread, [&](const UnreadNote& note) {
         return note.part == part && note.origin.file == origin.file;
       }))
     unread.push_back({std::move(part), origin, std::move(remark)});
+}
+
+void Settings::add_doubtful(const std::string& key, const Origin& origin, UserText remark) {
+  const std::size_t before = unread.size();
+  add_unread(key, origin, std::move(remark));
+  // A key that is not printed stands for any number of keys.
+  if (unread.size() > before) unread.back().may_be_harmless = unread.back().part == UnreadNote::Part{key};
+}
+
+std::vector<std::string> Settings::doubtful_keys() const {
+  std::vector<std::string> keys;
+  for (const UnreadNote& note : unread)
+    if (note.may_be_harmless && std::ranges::count(keys, std::get<std::string>(note.part)) == 0)
+      keys.push_back(std::get<std::string>(note.part));
+  return keys;
+}
+
+void Settings::declare_harmless(const std::vector<std::string>& keys) {
+  constexpr Text kDeclared{"you have declared it harmless", "usted la ha declarado inocua"};
+  const auto is_declared = [&](const std::string& key) {
+    return std::ranges::any_of(keys,
+                               [&](const std::string& one) { return lower_case(one) == lower_case(key); });
+  };
+  const auto list = [&](const std::string& key, const Origin& origin) {
+    std::erase_if(not_modelled, [&](const KeyNote& note) { return note.key == key; });
+    not_modelled.insert(not_modelled.begin(), {key, origin, "", say(kDeclared)});
+  };
+  const auto is_settled = [&](const UnreadNote& note) {
+    return note.may_be_harmless && is_declared(std::get<std::string>(note.part));
+  };
+  for (const UnreadNote& note : unread)
+    if (is_settled(note)) list(std::get<std::string>(note.part), note.origin);
+  std::erase_if(unread, is_settled);
+  if (admitted_servers && is_declared(admitted_servers->source.key)) {
+    list(admitted_servers->source.key, admitted_servers->source.origin);
+    admitted_servers.reset();
+  }
 }
 
 Settings read_settings(const SettingsRequest& request) {
@@ -104,6 +143,10 @@ Settings read_settings(const SettingsRequest& request) {
   if (request.product && (is_database ? request.product->family != sources.databases.front().family
                                       : request.product->is_database()))
     throw BadInput("--product", say(kOtherProduct, request.product->name()));
+  constexpr Text kOnlySentinel{"this flag applies only to the file of a sentinel",
+                               "esta opción solo vale para el archivo de un centinela"};
+  if (!request.primary.empty() && (!is_database || sources.databases.front().family != Family::redis))
+    throw request.names.error(Field::primary, say(kOnlySentinel));
   if (const auto& wrapper = sources.wrapper;
       wrapper && sources.databases.empty() && sources.files.size() == sources.unused.size())
     refuse_at({wrapper->source.path}, say(kWrapperUnread), live_settings_hint(wrapper->family));

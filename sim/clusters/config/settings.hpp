@@ -11,6 +11,7 @@
 
 #include "sim/clusters/config/field_names.hpp"
 #include "sim/clusters/config/hocon.hpp"
+#include "sim/clusters/config/layout.hpp"
 #include "sim/clusters/config/product.hpp"
 
 namespace netsplit::config {
@@ -68,6 +69,18 @@ struct UnreadNote {
   Part part;
   Origin origin;
   UserText remark{};
+  /// The part is a key that netsplit does not know or model, so the user can declare it harmless.
+  bool may_be_harmless = false;
+};
+
+/// The hosts that the addresses in a database's files show. A process without an address is on none of them.
+struct Layout {
+  Hosts hosts{};
+  /// There are addresses of servers and of arbiters, and two different ones are two hosts. That does not hold
+  /// for a name and a number, or beside a loopback address.
+  bool is_comparable = false;
+  /// A line that puts a second server or arbiter on a host. Otherwise the first address.
+  Origin origin{};
 };
 
 /// A file that the user has named.
@@ -118,12 +131,24 @@ struct Settings {
     KeyNote source;
   };
   std::optional<Count> servers{}, arbiters{};
+  Layout layout{};
+  /// Patroni's REST API has an allowlist, and the files show only for so many servers that it admits them.
+  std::optional<Count> admitted_servers{};
+  /// Sentinel's names for the primaries that the review leaves out.
+  std::vector<std::string> other_primaries{};
+  /// The files are all settings of their program, so a key that they lack has its default.
+  bool is_complete = false;
   /// The data centre of a cluster that has several. Its name may be empty.
   std::optional<std::string> data_centre{};
 
-  /// Adds an entry to `unread`, unless it has that part already. A very long or odd key is not printed,
-  /// because it may be a part of a password.
+  /// Adds an entry to `unread`, unless it has that part already. Only a plain key is printed.
   void add_unread(UnreadNote::Part part, const Origin& origin, UserText remark = {});
+  /// The same for a key that the user can declare harmless.
+  void add_doubtful(const std::string& key, const Origin& origin, UserText remark);
+  /// The keys that declare_harmless() takes, each once.
+  std::vector<std::string> doubtful_keys() const;
+  /// Lists these keys as not modelled, so that they no longer prevent a pass. It ignores any other key.
+  void declare_harmless(const std::vector<std::string>& keys);
 };
 
 struct SettingsRequest {
@@ -136,7 +161,12 @@ struct SettingsRequest {
   /// Without it, the files of databases count as files without cluster settings.
   bool reads_databases = false;
   FieldNames names{};
+  /// Sentinel's name for the primary to review. Empty for the first one.
+  std::string primary{};
 };
+
+/// False for a very long or odd key, which may be a part of a password.
+bool is_plain_key(std::string_view key);
 
 /// Throws BadInput.
 Settings read_settings(const SettingsRequest& request);

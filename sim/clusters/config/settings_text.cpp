@@ -5,6 +5,7 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
+#include "sim/clusters/config/database_settings.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 
 namespace netsplit::config {
@@ -138,6 +139,11 @@ Json modelled_values(const Settings& settings) {
   if (settings.data_centre) values.add("data-centre", true);
   if (settings.servers) values.add("servers", fmt::to_string(settings.servers->number));
   if (settings.arbiters) values.add("arbiters", fmt::to_string(settings.arbiters->number));
+  if (settings.admitted_servers) values.add("admitted", fmt::to_string(settings.admitted_servers->number));
+  if (!settings.layout.hosts.empty()) values.add("hosts", hosts_text(settings.layout.hosts));
+  if (settings.layout.is_comparable) values.add("comparable", true);
+  if (!settings.other_primaries.empty()) values.add("other-primaries", true);
+  if (settings.is_complete) values.add("complete", true);
   return values;
 }
 
@@ -169,6 +175,11 @@ Settings settings_from_values(const Json& values) {
   for (const auto& [key, count] :
        {std::pair("servers", &settings.servers), std::pair("arbiters", &settings.arbiters)})
     if (const auto number = parse_number<std::size_t>(top[key])) *count = {*number, {key, {"URL"}}};
+  if (const auto number = parse_number<std::size_t>(top["admitted"]))
+    settings.admitted_servers = {*number, {kAllowlistKey, {"URL"}}};
+  settings.layout = {hosts_in(top["hosts"]).value_or(Hosts{}), values.find("comparable") != nullptr, {"URL"}};
+  if (values.find("other-primaries") != nullptr) settings.other_primaries = {"…"};
+  settings.is_complete = values.find("complete") != nullptr;
   return settings;
 }
 

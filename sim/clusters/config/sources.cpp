@@ -6,6 +6,7 @@
 
 #include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
+#include "sim/clusters/config/config_get.hpp"
 #include "sim/clusters/config/formats.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 #include "sim/clusters/config/yaml_values.hpp"
@@ -55,6 +56,7 @@ constexpr Text kMaybeSpring{
 constexpr Text kWithVariables{"{0}; {1} {1:variable|variables}", "{0}; {1} {1:variable|variables}"};
 constexpr Text kAfterJar{"-D{} has no effect, because it follows the JAR file",
                          "-D{} no tiene efecto, porque va detrás del archivo JAR"};
+constexpr Text kOfConfigGet{"the output of CONFIG GET", "la salida de CONFIG GET"};
 constexpr Text kInsideKey{"{}{}{} in {}", "{}{}{} en {}"};
 /// By Format.
 constexpr Text kFormatNames[] = {
@@ -188,6 +190,12 @@ class SourceLoader {
     if (!defines.empty()) sources_.files.push_back({"-D", add({"-D", defines}, Format::jvm_flags)});
     for (const std::string& path : request_.paths) {
       const SourceFile file = load_named(path);
+      if (auto lines = config_get_as_lines(file)) {
+        sources_.databases.push_back(
+            {.family = Family::redis, .source = std::move(*lines), .is_printed = true});
+        sources_.files.push_back({file.path, say(kOfConfigGet)});
+        continue;
+      }
       const std::optional<Family> family = database_of(file);
       sources_.files.push_back({file.path, family ? add_of_database({*family, file}) : add_other(file)});
     }

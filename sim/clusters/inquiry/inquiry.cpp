@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/comma_list.hpp"
 #include "sim/base/invariant.hpp"
 #include "sim/clusters/incident/page/page.hpp"
 
@@ -16,6 +17,11 @@ review::ReviewOptions options_for(const Means& means, bool is_exhaustive) {
     if (!go_on(runs)) throw Cancelled{};
   };
   return {means.jobs, means.on_threads, progress, is_exhaustive};
+}
+
+std::vector<std::string> keys_in(std::string_view list) {
+  const std::vector<std::string_view> parts = split_at_commas(list);
+  return {parts.begin(), parts.end()};
 }
 
 template <class Page>
@@ -33,7 +39,9 @@ Request read_request(Job job, const advice::TypedFields& typed, const config::Fi
   for (const auto& [field, text] : typed)
     if (job == Job::replay) request.replay.set(field, text);
     else if (field == Field::exhaustive) request.is_exhaustive = true;
+    else if (field == Field::harmless) std::ranges::copy(keys_in(text), std::back_inserter(request.harmless));
     else request.cluster.set(field, text);
+  request.cluster.derive_size();
   return request;
 }
 
@@ -78,8 +86,9 @@ void Inquiry::begin_comparison(const LoadedPrograms& programs) {
 }
 
 void Inquiry::begin_review(const LoadedPrograms& programs) {
-  const config::Settings& settings = input_.settings.value();
+  config::Settings& settings = input_.settings.value();
   config::require_supported(settings);
+  settings.declare_harmless(request_.harmless);
   pending_ = review::begin_review(settings, request_.cluster, programs, registry_, options_);
 }
 

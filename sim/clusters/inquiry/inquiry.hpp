@@ -22,6 +22,8 @@ struct Request {
   advice::ClusterRequest cluster{};
   incident::ReplayRequest replay{};
   bool is_exhaustive = false;
+  /// The keys of the files that the user knows to change no result.
+  std::vector<std::string> harmless{};
 };
 
 /// Reads the fields of a front end. Throws BadInput.

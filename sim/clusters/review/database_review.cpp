@@ -1,5 +1,7 @@
 // Runs the catalogue of a database with the user's settings, and with the changes that may help.
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 
 #include "sim/base/say.hpp"
@@ -7,19 +9,26 @@
 #include "sim/clusters/advice/search/processes.hpp"
 #include "sim/clusters/config/database_settings.hpp"
 #include "sim/clusters/config/settings_text.hpp"
+#include "sim/clusters/review/database/cluster_of_files.hpp"
 #include "sim/clusters/review/reviewed_system.hpp"
 
 namespace netsplit::review {
 namespace {
 
 constexpr Text kLeftOut{"Not tested: {}", "Sin probar: {}"};
-constexpr Text kOtherServers{
-    "the file gives {0} {0:server|servers}, but the runs have {1}",
-    "el archivo indica {0} {0:servidor|servidores}, pero las ejecuciones tienen {1}"},
-    kOtherArbiters{"the file gives {0} {0:arbiter|arbiters}, but the runs have {1}",
-                   "el archivo indica {0} {0:árbitro|árbitros}, pero las ejecuciones tienen {1}"},
-    kCountedArbiters{"There {0:is|are} {0} {0:arbiter|arbiters}, as in {1}.",
-                     "Hay {0} {0:árbitro|árbitros}, como indica {1}."};
+constexpr Text kOnePrimary{"This review covers only the primary {}. ",
+                           "Esta revisión solo abarca el primario {}. "},
+    kOtherPrimary{"The sentinels also monitor {}", "Los centinelas también vigilan {}"},
+    kReviewOther{"{}. To review another primary, {}.", "{}. Para revisar otro primario, {}."},
+    kMoveOther{"move its line sentinel monitor to the top", "suba al principio su línea sentinel monitor"};
+constexpr Text kManualFailover{"Failover is manual: repmgr promotes no replica by itself. ",
+                               "El relevo es manual: repmgr no promueve ninguna réplica por sí solo. "};
+constexpr Text kDeniedFailsafe{
+    "{} ({}) does not show that each server may call the others, so failsafe_mode does nothing in the runs. If the list has all servers, {}.",
+    "{} ({}) no muestra que cada servidor pueda llamar a los demás, así que failsafe_mode no actúa en las ejecuciones. Si la lista incluye todos los servidores, {}."};
+constexpr Text kCrowdedHost{
+    "By their addresses, {0} of the {1} {2} share a host ({3}). No failover is possible without that host, so give each its own.",
+    "Según sus direcciones, {0} de los {1} {2} comparten máquina ({3}). Sin ella no es posible ningún relevo, así que dé a cada uno la suya."};
 constexpr Text kOfWrapper{"If these files belong to a chart, an operator or a template, {}.",
                           "Si estos archivos son de un chart, un operador o una plantilla, {}."};
 
@@ -55,36 +64,33 @@ Review concluded(Review review, const std::shared_ptr<Examination>& examination,
   return review;
 }
 
-void contradict(const config::Settings::Count& count, const UserText& why, config::Settings& settings) {
-  settings.add_unread(count.source.key, count.source.origin, why);
-}
-
-/// Adds the numbers of servers and arbiters that the request leaves out. A number that contradicts the files
-/// gets an entry in Settings::unread. Throws BadInput.
-void take_counts(config::Settings& settings, advice::ClusterRequest& request) {
-  const auto servers = settings.servers, arbiters = settings.arbiters;
-  if (servers && !request.nodes && request.members.empty())
-    request.nodes = {servers->number, servers->number};
-  const advice::Cluster cluster = advice::read_cluster(request);
-  if (servers && servers->number != cluster.size())
-    contradict(*servers,
-               request.names.noted(say(kOtherServers, servers->number, cluster.size()), config::Field::nodes),
-               settings);
-  if (!arbiters) return;
-  if (request.arbiter_zones.empty() && arbiters->number <= advice::kMostArbiters && arbiters->number > 0) {
-    if (arbiters->number != cluster.arbiters.size())
-      request.arbiter_zones = advice::arbiter_zones_for(cluster, arbiters->number);
-    return settings.assumed.push_back(
-        say(kCountedArbiters, arbiters->number, config::place_text(arbiters->source.origin)));
+/// Adds what follows from the files and the cluster together, without a run.
+void add_facts_of_files(const advice::ClusterRequest& request, const advice::Cluster& cluster,
+                        Review& review) {
+  config::Settings& settings = review.settings;
+  const config::FieldNames& names = request.names;
+  if (const auto& admitted = settings.admitted_servers; admitted && admitted->number < cluster.size()) {
+    const config::KeyNote& list = admitted->source;
+    settings.parameters.values["patroni.failsafe-allowed"] = "false";
+    (settings.parameters.values.contains("patroni.failsafe-mode") ? review.remarks : settings.assumed)
+        .push_back(say(kDeniedFailsafe, list.key, config::place_text(list.origin),
+                       names.instruction(config::Field::harmless, list.key)));
   }
-  // Patroni learns the other members of etcd from those in its file.
-  const bool may_be_more = settings.product.family == config::Family::patroni;
-  if (arbiters->number > cluster.arbiters.size() ||
-      (arbiters->number < cluster.arbiters.size() && !may_be_more))
-    contradict(*arbiters,
-               request.names.noted(say(kOtherArbiters, arbiters->number, cluster.arbiters.size()),
-                                   config::Field::arbiter_zones),
-               settings);
+  const config::Hosts& hosts = settings.layout.hosts;
+  if (const auto most = std::ranges::max_element(hosts, {}, &config::Host::arbiters);
+      most != hosts.end() && most->arbiters > 1 && 2 * most->arbiters >= cluster.arbiters.size())
+    review.remarks.push_back(say(kCrowdedHost, most->arbiters, cluster.arbiters.size(),
+                                 advice::subject_of(cluster.system).arbiters(),
+                                 config::place_text(settings.layout.origin)));
+  if (const std::vector<std::string>& others = settings.other_primaries; !others.empty()) {
+    review.scope = say(kOnePrimary, shown(settings.root));
+    review.remarks.push_back(say(
+        kReviewOther, say(kOtherPrimary, printable(cut_short(fmt::to_string(fmt::join(others, ", ")), 60))),
+        names.has(config::Field::primary)
+            ? names.instruction(config::Field::primary, printable(others.front()))
+            : say(kMoveOther)));
+  }
+  review.facts = review.remarks;
 }
 
 class ReviewedDatabase final : public ReviewedSystem {
@@ -94,18 +100,17 @@ class ReviewedDatabase final : public ReviewedSystem {
   }
 
   advice::Cluster fit_cluster(config::Settings& settings, advice::ClusterRequest& request) const override {
-    const bool has_arbiter_zones = !request.arbiter_zones.empty();
     request.system = advice::system_called(config::Product{settings.product.family}.name());
-    take_counts(settings, request);
-    advice::Cluster cluster = advice::read_cluster(request);
+    advice::Cluster cluster = cluster_of_files(settings, request);
     cluster.product = settings.product.name();
-    cluster.are_arbiters_assumed = !has_arbiter_zones;
+    if (settings.product.is_valkey) cluster.name = "Valkey";
     return cluster;
   }
 
   PendingReview begin(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
                       const ReviewOptions& options) const override {
     Review review{std::move(settings)};
+    add_facts_of_files(campaign.request, campaign.cluster, review);
     config::Values& own = review.settings.parameters.values;
     if (own.erase(config::kLocation) > 0) own.merge(advice::locations_in(campaign.cluster));
     const auto examination = std::make_shared<Examination>(
@@ -130,6 +135,13 @@ class ReviewedDatabase final : public ReviewedSystem {
 
   std::string unread_hint(const config::Product& product, Language language) const override {
     return format(language, kOfWrapper, config::live_settings_hint(product.family));
+  }
+
+  void amend(const Review& review, advice::Page& page) const override {
+    const config::Settings& settings = review.settings;
+    if (settings.product.family == config::Family::repmgr && review.finding != Finding::not_read &&
+        !settings.parameters.values.contains("repmgr.failover"))
+      page.verdict.insert(page.verdict.begin(), {format(page.language, kManualFailover)});
   }
 };
 

@@ -54,8 +54,6 @@ inline constexpr std::size_t kMostServers = 9;
 /// The param with the protocol of the agents.
 inline constexpr const char* kManagerParam = "manager";
 
-/// Deals so many arbiters out to the zones in turn.
-std::vector<std::string> arbiter_zones_for(const Cluster& cluster, std::size_t arbiters);
 /// Gives the daemons of repmgr their zone as their location.
 Settings locations_in(const Cluster& cluster);
 /// The changes that a review tries, the smallest first.

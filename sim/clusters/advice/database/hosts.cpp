@@ -12,6 +12,7 @@
 #include "sim/batch/ranking.hpp"
 #include "sim/check/clients.hpp"
 #include "sim/clusters/advice/database/database.hpp"
+#include "sim/clusters/advice/database/machines.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -67,6 +68,19 @@ std::string site_name(NodeId host, const Cluster& cluster) {
            sites.begin()));
 }
 
+bool names_set(const CatalogueEntry& entry, std::string_view placeholder) {
+  return to_json_text(Json(entry.steps)).find(placeholder) != std::string::npos;
+}
+
+/// The smallest sets of hosts that a fault can hit. The death of a process spares the other servers of its
+/// machine.
+std::vector<NodeSet> units_of(const CatalogueEntry& entry, const Cluster& cluster) {
+  if (names_set(entry, "{hit}") || names_set(entry, "{rest}")) return cluster.machines;
+  std::vector<NodeSet> units;
+  for (const NodeId host : hosts_of(cluster)) units.push_back({host});
+  return units;
+}
+
 /// The sets of hosts that fail together. The first has the primary, and the second has the synchronous
 /// replica if the first lacks it.
 std::vector<NodeSet> hosts_hit_by(const CatalogueEntry& entry, const Cluster& cluster) {
@@ -75,15 +89,22 @@ std::vector<NodeSet> hosts_hit_by(const CatalogueEntry& entry, const Cluster& cl
     for (const Zone& site : sites_of(cluster)) sets.push_back(site.members);
     return cluster.zones.size() > 1 ? sets : std::vector<NodeSet>{};
   }
-  const std::size_t n = cluster.size();
+  const std::vector<NodeSet> units = units_of(entry, cluster);
+  const auto n = static_cast<std::size_t>(std::ranges::count_if(
+      units, [&](const NodeSet& unit) { return unit.front().index() < cluster.size(); }));
   const std::size_t count = entry.hits == Hits::member     ? 1
                             : entry.hits == Hits::majority ? n / 2 + 1
                             : entry.hits == Hits::half     ? n / 2
                                                            : std::max<std::size_t>((n - 1) / 2, 1);
-  const NodeSet hosts = entry.fault.must_survive ? hosts_of(cluster) : cluster.model.everybody();
-  for (std::size_t first = 0; first + count <= hosts.size(); first += count)
-    sets.emplace_back(hosts.begin() + static_cast<std::ptrdiff_t>(first),
-                      hosts.begin() + static_cast<std::ptrdiff_t>(first + count));
+  const bool has_agents_apart = cluster.system == kRedis && names_set(entry, "{agent}") &&
+                                std::ranges::all_of(cluster.arbiters, [&](const Arbiter& one) {
+                                  return one.host.index() >= cluster.size();
+                                });
+  const std::size_t candidates = entry.fault.must_survive || has_agents_apart ? units.size() : n;
+  for (std::size_t first = 0; count > 0 && first + count <= candidates; first += count) {
+    NodeSet& hit = sets.emplace_back();
+    for (std::size_t u = first; u < first + count; ++u) hit = set_union(hit, units[u]);
+  }
   return sets;
 }
 
@@ -100,8 +121,12 @@ std::vector<std::string> node_sets_for(const NodeSet& hit, const Cluster& cluste
   for (const NodeId host : cluster.model.everybody()) {
     add(contains(hit, host) ? kServer : kReplicas, server_on(host, cluster));
     if (contains(hit, host) && cluster.system != kRedis) add(kAgent, agent_on(host, cluster));
-    if (!contains(hit, host) && texts[kNext].empty()) add(kNext, "host " + host_name(host));
   }
+  const auto next = std::ranges::find_if(cluster.machines, [&](const NodeSet& machine) {
+    return machine.front().index() < cluster.size() && set_intersection(machine, hit).empty();
+  });
+  for (const NodeId host : next == cluster.machines.end() ? NodeSet{} : *next)
+    add(kNext, "host " + host_name(host));
   for (std::size_t a = 0; a < cluster.arbiters.size(); ++a) {
     if (!contains(hit, cluster.arbiters[a].host)) add(kArbiters, arbiter_name(a, cluster));
     else if (cluster.system == kRedis) add(kAgent, arbiter_name(a, cluster));
@@ -165,34 +190,16 @@ void Database::complete(const ClusterRequest& request, Cluster& cluster) const {
   cluster.may_lose = request.may_lose.value_or(Duration{0});
   cluster.name = cluster.system == kRedis ? "Redis" : "PostgreSQL";
   if (request.zones.empty()) cluster.zones.front().name = "1";
-  cluster.are_arbiters_assumed = request.arbiter_zones.empty();
-  const std::size_t usual = cluster.system == kRepmgr ? 0 : std::min<std::size_t>(cluster.size(), 3);
-  const std::vector<std::string> zones =
-      cluster.are_arbiters_assumed ? arbiter_zones_for(cluster, usual) : request.arbiter_zones;
-  std::size_t hosts = cluster.size();
-  for (const std::string& name : zones) {
-    const auto zone = std::ranges::find(cluster.zones, name, &Zone::name);
-    const auto earlier = static_cast<std::size_t>(std::ranges::count(cluster.arbiters, name, &Arbiter::zone));
-    const bool shares =
-        zone != cluster.zones.end() && earlier < zone->members.size() && cluster.system != kRepmgr;
-    cluster.arbiters.push_back(
-        {name, shares ? zone->members[earlier] : NodeId{static_cast<std::uint32_t>(hosts++)}});
-    if (zone == cluster.zones.end() && earlier == 0) cluster.assumed.push_back(say(kOwnSite, shown(name)));
-  }
+  place_on_machines(request, cluster);
+  for (const Zone& site : sites_of(cluster))
+    if (std::ranges::count(cluster.zones, site.name, &Zone::name) == 0)
+      cluster.assumed.push_back(say(kOwnSite, shown(site.name)));
+  std::size_t sharing = 0;
+  for (const config::Host& host : hosts_in(cluster)) sharing += host.servers > 0 ? host.arbiters : 0;
   cluster.assumed.insert(
       cluster.assumed.end(),
-      {request.names.sentence(say(kArbiterHosts, zones.size(), zones.size() + cluster.size() - hosts),
-                              Field::arbiter_zones),
+      {request.names.sentence(say(kArbiterHosts, cluster.arbiters.size(), sharing), Field::arbiter_zones),
        say(kLocalClients), say(kFirstPrimary)});
-}
-
-std::vector<std::string> arbiter_zones_for(const Cluster& cluster, std::size_t count) {
-  std::vector<std::string> zones;
-  for (std::size_t turn = 0; zones.size() < std::min(count, cluster.size()); ++turn)
-    for (const Zone& zone : cluster.zones)
-      if (turn < zone.members.size() && zones.size() < count) zones.push_back(zone.name);
-  while (zones.size() < count) zones.push_back(cluster.zones[zones.size() % cluster.zones.size()].name);
-  return zones;
 }
 
 Settings locations_in(const Cluster& cluster) {
@@ -206,7 +213,6 @@ Settings locations_in(const Cluster& cluster) {
 
 std::vector<Placement> Database::placements(const CatalogueEntry& entry, const Cluster& cluster) const {
   if (cluster.size() < entry.least_members || entry.fault.kind >= FaultKind::rollout) return {};
-  const std::string steps = to_json_text(Json(entry.steps));
   std::vector<Placement> all;
   double sum = 0;
   for (const NodeSet& hit : hosts_hit_by(entry, cluster)) {
@@ -219,7 +225,7 @@ std::vector<Placement> Database::placements(const CatalogueEntry& entry, const C
     one.sets.back() = {NodeId{static_cast<std::uint32_t>(cluster.size())}};
     bool fits = true;
     for (std::size_t p = 0; p < one.texts.size(); ++p)
-      fits = fits && (!one.texts[p].empty() || steps.find(kHostPlaceholders[p]) == std::string::npos);
+      fits = fits && (!one.texts[p].empty() || !names_set(entry, kHostPlaceholders[p]));
     if (!fits) continue;
     ++sum;
     if (all.size() < 3 || entry.fault.must_survive) all.push_back(std::move(one));
