@@ -92,7 +92,7 @@ UserText keep_one_centre(const config::Settings& settings, advice::ClusterReques
 
 /// A review that has left out a deciding key gives no pass.
 Review closed(Review review, UserText scope) {
-  review.scope = std::move(scope);
+  if (!scope.empty()) review.scope = std::move(scope);
   if (review.settings.unread.empty()) return review;
   review.fails_strictly = true;
   if (review.finding >= Finding::no_resolver && review.finding <= Finding::safe)
@@ -106,7 +106,7 @@ batch::Prepared prepare_review(const config::Parameters& own, const advice::Camp
                                const Registry& registry) {
   batch::Plan plan;
   plan.sets = own.sets("");
-  advice::add_study(campaign, {}, plan);
+  advice::add_study(campaign, {.is_for_review = true}, plan);
   plan.axes.clear();
   Problems problems;
   auto prepared = batch::prepare(std::move(plan), registry, problems);
@@ -149,7 +149,7 @@ void describe_runs(const Examination& examination, Review& review) {
   std::ranges::stable_sort(review.risks, {},
                            [](const Risk& risk) { return std::pair(!risk.is_unsafe, risk.is_usual); });
   if (review.finding >= Finding::single_point && review.settings.read.empty() &&
-      review.settings.not_modelled.empty())
+      review.settings.not_modelled.empty() && !review.settings.is_complete)
     review.finding = Finding::not_read;
   review.cluster = study.title;
   review.is_partial = study.is_partial;

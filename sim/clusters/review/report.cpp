@@ -35,6 +35,8 @@ constexpr Text kNoVerdict{
     kUnreadKey{"{} ({})", "{} ({})"},
     kMoreUnread{"It does not understand {0} more {0:key|keys} either",
                 "Tampoco entiende {0} {0:clave|claves} más"},
+    kIfHarmless{"If you know that {0:this key does|these keys do} not change the result, {1}.",
+                "Si sabe que {0:esta clave no cambia|estas claves no cambian} el resultado, {1}."},
     kWithOtherKeys{"The rest of this answer leaves {0:that key|those keys} out.",
                    "El resto de esta respuesta no tiene en cuenta {0:esa clave|esas claves}."};
 constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"};
@@ -175,6 +177,12 @@ void add_unread(const config::Settings& settings, const config::FieldNames& name
     reasons.push_back(advice::as_paragraph(
         {names.sentence(say(kMoreUnread, keys - kMostReasons), config::Field::details).in(language),
          system_of(settings.product).unread_hint(settings.product, language)}));
+  if (const std::vector<std::string> doubtful = settings.doubtful_keys(); !doubtful.empty()) {
+    std::string list = fmt::to_string(fmt::join(doubtful, ","));
+    if (list.size() >= kPageWidth) list = "KEY,KEY";
+    reasons.push_back(
+        format(language, kIfHarmless, doubtful.size(), names.instruction(config::Field::harmless, list)));
+  }
   qualify_verdict(format(language, keys == 0 ? kOnlyPart : kNoVerdict, keys), reasons,
                   keys == 0 ? "" : format(language, kWithOtherKeys, keys), page);
 }

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "sim/base/display.hpp"
+#include "sim/clusters/advice/layout_text.hpp"
 #include "sim/clusters/advice/page/answer.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
@@ -49,8 +50,7 @@ std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& 
   std::vector<clusters::ReportField> fields;
   const auto add = [&](Field field, const Text& label, const std::string& value, bool is_assumed = false,
                        const Text& assumption = {}) {
-    const UserText phrase =
-        say(assumption, value, subject_of(study.system).arbiters(), study.arbiters.size());
+    const UserText phrase = say(assumption, value, subject_of(study.system).arbiters());
     fields.push_back({words(label), value, is_assumed ? study.names.noted(phrase, field).in(language) : "",
                       key_of(field)});
   };
@@ -66,9 +66,8 @@ std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& 
         study.arbiters.empty() ? words(Text{"none", "ninguno"})
                                : fmt::to_string(fmt::join(study.arbiters, ",")),
         study.are_arbiters_assumed,
-        study.arbiters.empty()
-            ? Text{"no witness", "sin testigo"}
-            : Text{"{2} {1} on the servers' hosts", "{2} {1} en las máquinas de los servidores"});
+        study.arbiters.empty() ? Text{"no witness", "sin testigo"}
+                               : Text{"where the {1} are", "la ubicación de los {1}"});
   if (rules.takes(Field::may_lose))
     add(Field::may_lose, {"May lose", "Pérdida admisible"},
         duration_text(study.may_lose.value_or(Duration{0}), language), study.may_lose == Duration{0},
@@ -275,7 +274,7 @@ class PageMaker {
     if (!advice_.is_searched && page_.risks.size() + further > 0)
       page_.closing.push_back(words_(kUnconfirmed));
     page_.closing.push_back(
-        words_(kTestedOn, page_.title) +
+        words_(kTestedOn, page_.title + layout_text(study_).in(page_.language)) +
         (assumptions.empty() ? "" : words_(kAssumedList, fmt::to_string(fmt::join(assumptions, ", ")))) +
         words_(kUntestedList, terms_.untested));
     page_.more =
