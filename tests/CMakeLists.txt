@@ -239,6 +239,9 @@ set(follow FOLDER real_programs BUILDS netsplit COMMAND Python3::Interpreter -B 
 declare_test(follow.redis tools NEEDS redis-server redis-sentinel ${follow} Redis)
 declare_test(follow.patroni tools NEEDS patroni python3-etcd etcd-server postgresql ${follow} Patroni)
 declare_test(follow.erlang tools NEEDS elixir ${follow} Erlang)
+# The keys of the newest releases. Without micromamba, it exits with 77.
+declare_test(newest.redis tools FOLDER real_programs BUILDS netsplit
+             COMMAND Python3::Interpreter -B "${tests}/real_programs/newest_redis_test.py" ${program})
 
 add_subdirectory(compat)
 if(NETSPLIT_CONFIGURATIONS)

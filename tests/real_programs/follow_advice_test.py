@@ -69,7 +69,7 @@ class Redis(Operator):
         )
 
     def review(self):
-        self.redis.run(self.redis.servers[0], "redis-cli CONFIG GET '*' | paste -d' ' - - > redis.conf")
+        self.redis.run(self.redis.servers[0], "redis-cli CONFIG GET '*' > redis.conf")
         return self.ask(
             "review", self.redis.folder / "redis.conf", self.redis.folder / f"{self.redis.sentinels[0]}.conf", *self.flags
         )

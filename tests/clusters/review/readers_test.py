@@ -105,9 +105,10 @@ class Counts(Reviews):
             answer = self.review("a.yml", a__yml=f"scope: a\netcd3:\n  hosts: {hosts}\n")
             self.assertIn("Arbiters: 3,", answer["text"])
 
-    def test_two_sentinels_on_one_host_get_no_pass(self):
+    def test_two_sentinels_on_one_host_are_a_single_point_of_failure(self):
         text = SERVER + SENTINEL + "".join(f"sentinel known-sentinel shop 10.0.0.2 {port} a\n" for port in (5001, 5002))
-        self.assertEqual(self.review("a.conf", a__conf=text)["unread"], ["known-sentinel"])
+        answer = self.review("a.conf", "crash.json", "--nodes 3 --may-lose 15s", a__conf=text)
+        self.assertEqual(answer["finding"], "single-point-of-failure")
 
     def test_a_missing_file_is_not_called_a_key(self):
         answer = self.review("a.conf", flags="--nodes 3 --env A=1", a__conf=SENTINEL)
@@ -277,8 +278,10 @@ KINDS = [
         "etcd3: {KEY: 1}\n",
     )
 ] + [
-    ("live.yml", "ttl: 30\nsynchronous_mode: true\nKEY: 1\n"),
-    ("config.json", '{"loop_wait": 10,\n"KEY": 1,\n"synchronous_mode": true}\n'),
+    ("live.yml", "synchronous_mode: true\nsynchronous_KEY: 1\nttl: 30\n"),
+    ("edited.yml", "ttl: 30\nsynchronous_mode: true\nKEY: 1\n"),
+    # A running server has printed this file, so the key's name must be about a failover.
+    ("config.json", '{"loop_wait": 10,\n"failover_KEY": 1,\n"synchronous_mode": true}\n'),
     ("values.yaml", "patroni:\n  bootstrap:\n    dcs:\n      synchronous_mode: true\n      KEY: 1\n"),
     (
         "map.yaml",
