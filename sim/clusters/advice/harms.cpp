@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 
@@ -53,6 +54,8 @@ std::string Wording::title(const Case& one) const {
   const UserText& own = advice_.study.faults[one.fault].placed_titles[place];
   return own.empty() ? format(language_, kAtPlace[place], title(one.fault)) : printable(own.in(language_));
 }
+
+std::string Wording::condition(FaultIndex fault) const { return condition(Case{fault}); }
 
 std::string Wording::condition(const Case& one) const {
   const Fault& own = advice_.study.faults[one.fault];

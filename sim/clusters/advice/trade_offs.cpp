@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "sim/base/display.hpp"
+#include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 

@@ -7,6 +7,7 @@
 #include <numeric>
 
 #include "sim/base/display.hpp"
+#include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/subject.hpp"
 
 namespace netsplit::advice {

@@ -7,10 +7,13 @@
 #include <vector>
 
 #include "sim/base/say.hpp"
-#include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/risks.hpp"
 
 namespace netsplit::advice {
+
+struct Case;
+struct Comparison;
+struct Result;
 
 class Wording {
  public:
@@ -46,7 +49,7 @@ class Wording {
   // Clauses, in lower case and without a full stop.
 
   /// "if a zone dies"
-  std::string condition(FaultIndex fault) const { return condition(Case{fault}); }
+  std::string condition(FaultIndex fault) const;
   std::string condition(const Case& one) const;
   /// "the whole cluster can stop". Requires a cell with a run.
   std::string consequence(const Cell& cell) const;

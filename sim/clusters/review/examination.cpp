@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/search/processes.hpp"
 #include "sim/clusters/advice/subject.hpp"

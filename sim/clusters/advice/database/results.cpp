@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/database/database.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/database_settings.hpp"

@@ -103,8 +103,7 @@ class VerdictMaker {
     verdict_.restart = harms.restart;
     if (verdict_.spans.empty()) add_pass();
     else if (misses_goal()) reasons_.push_back(words_(kAlsoMissGoal, words_.missed(row_)));
-    // With too few arbiters, Subject::needs() names the cause.
-    if (own_.single_point && !own_.failover && advice_.study.arbiters.size() != 1)
+    if (own_.single_point && !own_.failover && !lacks_arbiters())
       reasons_.push_back(words_(terms.without_failover));
     if (advice_.study.is_partial) reasons_.push_back(words_(kPartOnly));
     verdict_.reasons = as_paragraph(reasons_);
@@ -113,6 +112,13 @@ class VerdictMaker {
 
  private:
   bool misses_goal() const { return !own_.missed.empty() && rules_of(advice_.study).has_resolver; }
+
+  /// Other sentences then say why no failover follows.
+  bool lacks_arbiters() const {
+    return std::ranges::any_of(advice_.study.hosts,
+                               [](const config::Host& host) { return host.arbiters > 1; }) ||
+           !subject_of(advice_.study.system).needs(advice_, language_).empty();
+  }
 
   bool is_stop_far_likelier(FaultIndex split) const {
     constexpr double kFarLikelier = 10;
