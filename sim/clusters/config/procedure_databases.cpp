@@ -159,6 +159,20 @@ constexpr StepForm kOfRewind[] = {
       "pg_rewind necesita wal_log_hints o sumas de comprobación. Descarta las escrituras que solo tiene un antiguo primario."},
      "psql -Atc 'SHOW wal_log_hints' -c 'SHOW data_checksums'",
      "on"}};
+constexpr StepForm kOfTimeline[] = {
+    {kCondition,
+     kCluster,
+     {"With check_timeline, the cluster stays without a primary if only a server that missed the last promotion is left.",
+      "Con check_timeline, el clúster se queda sin primario si solo queda un servidor que no siguió la última promoción."}}};
+constexpr StepForm kOfAllowlist[] = {
+    {kCondition,
+     kCluster,
+     {"Keep the entries of restapi.allowlist, and add the address of each server. allowlist_include_members is not enough, because Patroni forgets the members while etcd is down.",
+      "Conserve las entradas de restapi.allowlist y añada la dirección de cada servidor. No basta con allowlist_include_members, porque Patroni olvida los miembros mientras etcd está caído."}},
+    {kCheck,
+     kEachServer,
+     {"Send an empty POST to /failsafe of each other server, as with curl -X POST http://SERVER:8008/failsafe. No answer may be \"Access is denied\".",
+      "Envíe un POST vacío a /failsafe de cada uno de los demás servidores, por ejemplo con curl -X POST http://SERVIDOR:8008/failsafe. Ninguna respuesta debe ser \"Access is denied\"."}}};
 constexpr StepForm kOfCommit[] = {
     {kCondition,
      kEachServer,
@@ -357,6 +371,11 @@ constexpr StepForm kSentinelSet[] = {
     {kUndo, kEachSentinel, kSetFormer, "redis-cli -p 26379 SENTINEL SET {0} {1} {4}", "OK", has_former},
     {kUndo, kEachSentinel, kSetFormer, "redis-cli -p 26379 SENTINEL SET {0} $(cat before-{1}.txt)", "OK",
      lacks_former}};
+constexpr StepForm kOfParallelSyncs[] = {
+    {kCondition,
+     kCluster,
+     {"After a failover, up to {2} {2:replica connects|replicas connect} to the new primary at once. A replica that needs a full copy answers no reads while it loads the copy.",
+      "Tras un relevo, hasta {2} {2:réplica se conecta|réplicas se conectan} a la vez al nuevo primario. Una réplica que necesite una copia completa no atiende lecturas mientras la carga."}}};
 constexpr StepForm kOfSentinelQuorum[] = {{kCheck,
                                            kEachSentinel,
                                            {"Enough sentinels must be reachable for this quorum.",
@@ -380,6 +399,8 @@ constexpr KeySteps kDatabaseSteps[] = {
     {Family::patroni, "retry_timeout", "", &kInStore},
     {Family::patroni, "primary_start_timeout", "", &kInStore, {}, {3, 0, 0}},
     {Family::patroni, "maximum_lag_on_failover", "", &kInStore},
+    {Family::patroni, "check_timeline", "true", &kInStore, kOfTimeline},
+    {Family::patroni, "check_timeline", "false", &kInStore},
     {Family::patroni, "postgresql.parameters.synchronous_commit", "true", &kInStore, kOfCommit},
     {Family::patroni, "postgresql.parameters.synchronous_commit", "local", &kInStore},
     {Family::patroni, "synchronous_mode", "quorum", &kInStore, kOfQuorum, kQuorumPatroni},
@@ -394,6 +415,7 @@ constexpr KeySteps kDatabaseSteps[] = {
     {Family::patroni, "postgresql.use_pg_rewind", "false", &kInStore},
     {Family::patroni, "watchdog.mode", "required", &kByPatroniRestart, kOfWatchdog},
     {Family::patroni, "watchdog.mode", "off", &kInPatroniFile},
+    {Family::patroni, "restapi.allowlist", "", &kInPatroniFile, kOfAllowlist},
     {Family::patroni, "*", "", &kInStore},
     {Family::repmgr, "failover", "automatic", &kInRepmgrFile, kOfAutomatic},
     {Family::repmgr, "failover", "manual", &kInRepmgrFile, kOfManual},
@@ -404,6 +426,8 @@ constexpr KeySteps kDatabaseSteps[] = {
     {Family::repmgr, "child_nodes_disconnect_command", "", &kInRepmgrFile},
     {Family::repmgr, "child_nodes_*", "", &kInRepmgrFile, kOfFence, {4, 4, 0}},
     {Family::repmgr, "*", "", &kInRepmgrFile},
+    // It must be in place before min-replicas-to-write needs it.
+    {Family::redis, "parallel-syncs", "", &kOnSentinel, kOfParallelSyncs},
     {Family::redis, "appendonly", "yes", &kOnRedisServer, kOfAppendOnly},
     {Family::redis, "appendonly", "no", &kOnRedisServer, kOfNoAppendOnly},
     {Family::redis, "min-replicas-max-lag", "", &kOnRedisServer},
