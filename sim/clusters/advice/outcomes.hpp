@@ -51,6 +51,9 @@ struct Outcome {
   bool awaits_repair = false;
   /// Two primaries existed at once, but no write was lost. Another seed may lose one.
   bool is_near_miss = false;
+  /// After a failover, a server keeps writes that the new primary lacks. It follows no primary until a person
+  /// copies the database to it.
+  bool needs_copy = false;
 };
 
 /// Orders runs by their ending, then by their loss, their lost members and their outage.

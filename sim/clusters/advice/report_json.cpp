@@ -20,8 +20,8 @@ constexpr std::string_view kAvailabilityKeys[] = {"available", "needs-lease", "h
 
 Json rounded(std::optional<double> value) { return value ? Json(std::round(*value * 1e4) / 1e4) : Json(); }
 
-std::string_view ending_key(Ending ending, const Advice& advice) {
-  return terms_of(advice.study).ending_keys[static_cast<std::size_t>(ending)];
+std::string_view ending_key(const Cell& cell, const Advice& advice) {
+  return subject_of(advice.study.system).ending_key(cell.worst.value_or(Outcome{}));
 }
 
 Json cut_survived(const Assessment& row) {
@@ -39,7 +39,7 @@ Json remedy_json(const Advice& advice, const Risk& risk, const Wording& words, L
                                 .procedure(),
                             language)},
           {"runs", by.cells[risk.fault].runs},
-          {"worst", ending_key(by.cells[risk.fault].ending(), advice)},
+          {"worst", ending_key(by.cells[risk.fault], advice)},
           {"price", words.price(advice.focus, *risk.remedy, advice.study.faults.size())}};
 }
 
@@ -55,7 +55,7 @@ Json row_json(const Advice& advice, RowIndex r, const batch::Prepared& prepared,
   for (const FaultIndex f : row.cells.ids())
     if (const Cell& cell = row.cells[f]; cell.worst)
       cells.add(advice.study.faults[f].name,
-                {{"worst", ending_key(cell.worst->ending, advice)},
+                {{"worst", ending_key(cell, advice)},
                  {"share", rounded(cell.share)},
                  {"runs", cell.runs},
                  {"runs-like-worst", cell.like_worst},
@@ -110,7 +110,7 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
                  {"must-survive", fault.must_survive}});
   for (const Risk& risk : risks_of(advice))
     risks.push({{"fault", advice.study.faults[risk.fault].name},
-                {"worst", ending_key(focus.cells[risk.fault].worst->ending, advice)},
+                {"worst", ending_key(focus.cells[risk.fault], advice)},
                 {"per-year", rounded(risk.per_year)},
                 {"helps", risk.remedy ? Json(label_of(*risk.remedy)) : Json()},
                 {"remedy", remedy_json(advice, risk, words, language)},

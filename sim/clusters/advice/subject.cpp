@@ -13,6 +13,10 @@ std::vector<std::string> Subject::sets_for(const Settings& settings, const Fault
   return parameters(settings).sets("");
 }
 
+std::string_view Subject::ending_key(const Outcome& outcome) const {
+  return terms().ending_keys[static_cast<std::size_t>(outcome.ending)];
+}
+
 UserText Subject::harm(const Outcome& outcome, const Study& study) const { return ending(outcome, study); }
 
 UserText Subject::manager(const Cluster&) const { return {}; }

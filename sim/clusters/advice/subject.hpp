@@ -181,6 +181,8 @@ class Subject {
 
   /// "all stop", "3 of 9 left".
   virtual UserText ending(const Outcome& outcome, const Study& study) const = 0;
+  /// The same as a key of the JSON.
+  virtual std::string_view ending_key(const Outcome& outcome) const;
   /// The same as a clause: "the whole cluster stops". If it is not certain: "the whole cluster can stop".
   virtual UserText consequence(const Outcome& outcome, bool is_certain, const Study& study) const = 0;
   /// The same as ending(), without the outage. Empty if the outage is the only harm.

@@ -17,7 +17,7 @@ namespace {
 
 constexpr const char *kPromotions = "count(promote)", *kSplitVotes = "count(split-vote)",
                      *kMedianWrite = "p50(register.latency)", *kFaultBegan = "began(fault)",
-                     *kFaultEnded = "ended(fault)";
+                     *kFaultEnded = "ended(fault)", *kStaysOut = "count(stay-out)";
 
 constexpr std::string_view kDatabaseEndingKeys[] = {"no-failover", "failover",      "accepted-loss",
                                                     "split-vote",  "awaits-repair", "no-primary",
@@ -55,10 +55,16 @@ constexpr Text kWritesPause{"writes {2:stop|can stop} for up to {0}",
     kBothWrite{
         "two primaries {2:accept|can accept} writes, and up to {1} of confirmed writes are then lost",
         "dos primarios {2:aceptan|pueden aceptar} escrituras, y se pierden hasta {1} de escrituras confirmadas"};
+/// These add Outcome::needs_copy to an ending, and to a clause.
+constexpr Text kAndNeedsCopy{"{}, then one replica fewer", "{}, y después una réplica menos"},
+    kAndStaysOut{
+        "{0}, and the former primary {1:stays|can stay} out of the cluster until you run patronictl reinit",
+        "{0}, y el antiguo primario {1:queda|puede quedar} fuera del clúster hasta que ejecute patronictl reinit"};
 constexpr Text kDatabaseRanks[] = {
     {"no failover", "sin relevo"},
     {"a failover", "un relevo"},
-    {"an accepted loss, or a long outage", "pérdida admisible o parada larga"},
+    {"an accepted loss, a lost replica, or a long outage",
+     "pérdida admisible, réplica perdida o parada larga"},
     {"no primary at the end", "sin primario al final"},
     {"too many writes lost, or still split", "pérdida excesiva o división permanente"}};
 constexpr Text kDatabaseMissed[] = {
@@ -146,6 +152,14 @@ constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prev
         "The {0} need three sites, each with fewer than half of them ({1}). Without a third site, switch sites by hand. ",
         "Los {0} necesitan tres sedes, cada una con menos de la mitad ({1}). Sin una tercera sede, cambie de sede a mano. "};
 
+/// A run whose only lasting harm is the server that needs a copy has the words of a failover.
+Ending worded_ending(const Outcome& outcome) {
+  return outcome.ending == Ending::degraded && !outcome.lost ? Ending::recovered : outcome.ending;
+}
+
+/// A worse ending is the news of its run.
+bool names_copy(const Outcome& outcome) { return outcome.needs_copy && outcome.ending == Ending::degraded; }
+
 }  // namespace
 
 Database::Database(const Text& arbiter_noun)
@@ -176,6 +190,7 @@ std::vector<std::string> Database::measures(const Study& study) const {
                                "no-primary.after",
                                "no-primary.seconds"};
   if (study.system == kRedis) all.emplace_back(kSplitVotes);
+  if (study.system == kPostgres) all.emplace_back(kStaysOut);
   return all;
 }
 
@@ -194,6 +209,7 @@ Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Stud
   const Duration lost = std::max(time("writes.missing-period"), Duration{1});
   if (has("writes.missing")) outcome.lost = in_seconds(lost);
   outcome.is_near_miss = has("two-primaries.seconds") && !outcome.lost;
+  outcome.needs_copy = has(kPromotions) && has(kStaysOut);
   // Long timers delay an outage, which can then be short although only the repair ends it.
   const Duration lost_primary = time("no-primary.after");
   const bool has_no_primary_at_repair = lasted >= kLongestOutage && lost_primary < lasted &&
@@ -209,35 +225,44 @@ Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Stud
   else if (outcome.lost && lost > study.may_lose) outcome.ending = Ending::unsafe_for_a_while;
   else if (outcome.has_stopped) outcome.ending = Ending::stopped;
   else if (awaits_repair) outcome.ending = has(kSplitVotes) ? Ending::impaired : Ending::stalled;
-  else if (outcome.lost) outcome.ending = Ending::degraded;
+  else if (outcome.lost || outcome.needs_copy) outcome.ending = Ending::degraded;
   else if (has(kPromotions)) outcome.ending = Ending::recovered;
   return outcome;
 }
 
 UserText Database::ending(const Outcome& outcome, const Study& study) const {
-  Text text = kDatabaseEndings[static_cast<std::size_t>(outcome.ending)];
+  Text text = kDatabaseEndings[static_cast<std::size_t>(worded_ending(outcome))];
   if (outcome.ending == Ending::unharmed && outcome.outage > 0) text = kOnlyOutage;
   if (outcome.has_two_writers &&
       (outcome.ending == Ending::unsafe_for_a_while || outcome.ending == Ending::degraded))
     text = kTwoWriters;
-  return say(text, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost));
+  const UserText words = say(text, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost));
+  return names_copy(outcome) ? say(kAndNeedsCopy, words) : words;
+}
+
+std::string_view Database::ending_key(const Outcome& outcome) const {
+  return names_copy(outcome) && !outcome.lost ? "needs-copy" : Subject::ending_key(outcome);
 }
 
 UserText Database::consequence(const Outcome& outcome, bool is_certain, const Study& study) const {
-  Text clause = kDatabaseConsequences[static_cast<std::size_t>(outcome.ending)];
+  Text clause = kDatabaseConsequences[static_cast<std::size_t>(worded_ending(outcome))];
   if (outcome.ending == Ending::unharmed && outcome.outage > 0) clause = kWritesPause;
   if (outcome.has_two_writers &&
       (outcome.ending == Ending::unsafe_for_a_while || outcome.ending == Ending::degraded))
     clause = kBothWrite;
-  return say(clause, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost), is_certain);
+  const UserText words =
+      say(clause, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost), is_certain);
+  return names_copy(outcome) ? say(kAndStaysOut, words, is_certain) : words;
 }
 
 UserText Database::harm(const Outcome& outcome, const Study&) const {
-  constexpr Text kLost{"{} of writes lost", "{} de escrituras perdidas"}, kBoth{"{}; {}", "{}; {}"};
+  constexpr Text kLost{"{} of writes lost", "{} de escrituras perdidas"}, kBoth{"{}; {}", "{}; {}"},
+      kOneFewer{"one replica fewer", "una réplica menos"};
   UserText text;
   if (outcome.ending == Ending::unsafe_at_end || outcome.ending == Ending::impaired || outcome.has_stopped)
     text = say(
         kDatabaseEndings[static_cast<std::size_t>(outcome.has_stopped ? Ending::stopped : outcome.ending)]);
+  if (names_copy(outcome)) text = say(kOneFewer);
   if (!outcome.lost) return text;
   const UserText loss = say(kLost, Wording::at_most(outcome.lost));
   return text.empty() ? loss : say(kBoth, text, loss);
@@ -301,12 +326,10 @@ std::vector<UserText> Database::untested(const Advice& advice) const {
           "El appendfsync everysec que Redis usa por defecto. Las ejecuciones escriben cada cambio en el disco de inmediato. Una máquina real que cae puede perder cerca de un segundo más."},
       kCancelled{
           "A commit that its client cancels while it waits for a replica. Others can read it, and a failover can lose it.",
-          "Una transacción que su cliente cancela mientras espera a una réplica. Otros pueden leerla, y un relevo puede perderla."},
-      kRejoining{"The return of a former primary without use_pg_rewind. It may need patronictl reinit.",
-                 "El regreso de un antiguo primario sin use_pg_rewind. Puede necesitar patronictl reinit."};
+          "Una transacción que su cliente cancela mientras espera a una réplica. Otros pueden leerla, y un relevo puede perderla."};
   std::vector<UserText> lines{say(kProxies), say(kLoad)};
   if (advice.study.system == kRedis) lines.push_back(say(kEverySecond));
-  if (advice.study.system == kPostgres) lines.insert(lines.end(), {say(kCancelled), say(kRejoining)});
+  if (advice.study.system == kPostgres) lines.push_back(say(kCancelled));
   return lines;
 }
 
