@@ -23,7 +23,10 @@ constexpr const char *kSync = config::kSynchronousMode, *kStrictSync = "patroni.
                      *kMinReplicas = "primary-replica.min-replicas-to-write",
                      *kMaxLag = "primary-replica.min-replicas-max-lag",
                      *kAppendOnly = "primary-replica.appendonly",
-                     *kDownAfter = "sentinel.down-after-milliseconds", *kQuorum = "sentinel.quorum";
+                     *kDownAfter = "sentinel.down-after-milliseconds", *kQuorum = "sentinel.quorum",
+                     *kParallelSyncs = "sentinel.parallel-syncs",
+                     *kFailsafeAllowed = "patroni.failsafe-allowed",
+                     *kCheckTimeline = "patroni.check-timeline";
 
 /// These settings are a part of a candidate's name. The gap is the value.
 constexpr std::pair<std::string_view, std::string_view> kNameParts[] = {{kSync, "sync"},
@@ -78,6 +81,20 @@ Settings patroni_timers(double loop, double retry) {
           {"patroni.retry-timeout", whole_seconds(retry)}};
 }
 
+/// The timers that Patroni puts in the place of illegal ones.
+Settings least_legal_timers(const Settings& own) {
+  const auto used = patroni_agent(own).timers();
+  return {{"patroni.ttl", whole_seconds(in_seconds(used.ttl))},
+          {"patroni.loop-wait", whole_seconds(in_seconds(used.loop_wait))},
+          {"patroni.retry-timeout", whole_seconds(in_seconds(used.retry_timeout))}};
+}
+
+/// Lets Sentinel repoint all replicas at once, so that a silent one holds up no other. Empty if a failover
+/// leaves at most one replica to repoint.
+Settings repointing_at_once(std::size_t servers) {
+  return servers > 3 ? Settings{{kParallelSyncs, fmt::to_string(servers - 1)}} : Settings{};
+}
+
 /// So many synchronous replicas that one of them is outside of the primary's zone.
 Settings beyond_own_zone(const Study& study) {
   return changed({{kSync, "true"}},
@@ -130,6 +147,7 @@ std::vector<std::string> manager_values(const Study& study, const batch::Plan& p
     const config::Product product = product_of({}, study);
     for (Settings& settings : all) {
       if (!config::can_recommend(config::database_changes_to(settings, {}), product)) continue;
+      settings[kRewind] = "true";
       if (product.version < config::kAdjustingPatroni) settings[config::kAdjustsTimers] = "false";
       values.push_back(manager_value("patroni", settings));
     }
@@ -162,14 +180,29 @@ std::vector<Settings> single_changes(const Settings& own, const Study& study) {
   const auto one = [](const char* parameter, const std::string& value) {
     return Settings{{parameter, value}};
   };
-  if (study.system == kRedis)
-    return {one(kAppendOnly, "true"), one(kMinReplicas, "1"),
-            one(kMinReplicas, fmt::to_string(study.members() / 2)), one(kMaxLag, lag_for_goal(own, study)),
-            one(kMinReplicas, "0")};
+  if (study.system == kRedis) {
+    std::vector<Settings> all{one(kAppendOnly, "true"), one(kMinReplicas, "1"),
+                              one(kMinReplicas, fmt::to_string(study.members() / 2)),
+                              one(kMaxLag, lag_for_goal(own, study))};
+    if (const Settings at_once = repointing_at_once(study.members()); !at_once.empty())
+      all.insert(all.end(),
+                 {at_once, changed(at_once, one(kMinReplicas, fmt::to_string(study.members() / 2)))});
+    all.push_back(one(kMinReplicas, "0"));
+    return all;
+  }
   if (manager_of(own, study) == config::Family::repmgr)
     return {one(kConsensus, "true"), one(kAutomatic, "manual"), one(config::kRepmgrFence, "0")};
-  return {one(kFailsafeMode, "true"), one(config::kSynchronousCommit, "true"), one(kSync, "true"),
-          one(kStrictSync, "false"),  one(config::kQuorumCommit, "false"),     one(kWatchdog, "true")};
+  // The failsafe mode does nothing while an allowlist denies its calls.
+  std::vector<Settings> all{{{kFailsafeMode, "true"}, {kFailsafeAllowed, "true"}},
+                            one(config::kSynchronousCommit, "true")};
+  // Neither of the next two keys prevents the loss of an asynchronous failover.
+  const bool may_win_again =
+      own.contains(kSync) ? own.contains(config::kQuorumCommit) : study.may_lose > Duration{0};
+  if (may_win_again || own.contains(kSync)) all.push_back(one(kRewind, "true"));
+  if (may_win_again) all.push_back(one(kCheckTimeline, "true"));
+  all.insert(all.end(), {one(kSync, "true"), one(kStrictSync, "false"), one(config::kQuorumCommit, "false"),
+                         one(kWatchdog, "true")});
+  return all;
 }
 
 /// The settings, and those of a cluster that needs all their lines. The defaults of Redis differ from the
@@ -213,6 +246,7 @@ void Database::add_axes(const Cluster& cluster, Study& study, batch::Plan& plan)
     plan.axes.push_back({kMaxLag, {lag_for_goal({}, study)}});
   else add(kMaxLag, {"10s", lag_for_goal({}, study)});
   add(kDownAfter, times);
+  for (const auto& [parameter, value] : repointing_at_once(cluster.size())) add(parameter, {"1", value});
 }
 
 Candidate Database::candidate(const batch::Configuration& configuration, const std::vector<std::string>&,
@@ -254,8 +288,14 @@ Candidate Database::candidate(const batch::Configuration& configuration, const s
 
 std::vector<Variation> Database::variations(const Candidate& candidate, const Study& study) const {
   std::vector<Variation> all;
-  for (const Settings& change : single_changes(candidate.settings, study))
-    all.push_back({changed(candidate.settings, change)});
+  const std::vector<Settings> changes = single_changes(candidate.settings, study);
+  all.reserve(2 * changes.size());
+  for (const Settings& change : changes) all.push_back({changed(candidate.settings, change)});
+  // A change that removes another harm can still leave the former primary out.
+  if (manager_of(candidate.settings, study) == config::Family::patroni &&
+      !candidate.settings.contains(kRewind))
+    for (const Settings& change : changes)
+      all.push_back({changed(changed(candidate.settings, change), {{kRewind, "true"}})});
   return all;
 }
 
@@ -274,6 +314,7 @@ std::vector<Settings> database_changes(const Settings& own, const Study& study) 
   if (study.system == kPostgres) {
     const patroni::Patroni::Config agent = patroni_agent(own), usual;
     const double retry = in_seconds(agent.ttl - agent.loop_wait) / 2;
+    repairs.push_back(least_legal_timers(own));
     repairs.push_back({{"patroni.retry-timeout", whole_seconds(std::max(retry, 3.0))}});
     repairs.push_back(patroni_timers(in_seconds(usual.loop_wait), in_seconds(usual.retry_timeout)));
     guard = {
@@ -281,6 +322,7 @@ std::vector<Settings> database_changes(const Settings& own, const Study& study) 
   } else if (study.system == kRedis) {
     repairs = parts_of({{kQuorum, majority_of_arbiters(study)}, {kDownAfter, "30s"}});
     guard = {{kAppendOnly, "true"}, {kMinReplicas, fmt::to_string(study.members() / 2)}};
+    guard.merge(repointing_at_once(study.members()));
   }
   std::ranges::copy(timers_for_goal(study), std::back_inserter(repairs));
   for (const Settings& repair : repairs) {
