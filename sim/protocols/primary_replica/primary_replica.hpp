@@ -89,6 +89,8 @@ struct PrimaryReplica {
     Engine engine = Engine::sql;
     bool appendonly = true;
     std::uint32_t min_replicas_to_write = 0, replica_priority = 100;
+    /// 0: the limit of TCP.
+    Duration connect_timeout{0};
     Duration min_replicas_max_lag = std::chrono::seconds{10};
     Duration reconnects_after() const;
     static void fields(Fields<Config>& f);

@@ -55,8 +55,10 @@ void PrimaryReplica::connect(Ctx& ctx) const {
   if (is_connected() || is_detached_ || !is_running()) return;
   if (ctx.connection(durable.follows, kLogLane).is_open()) ctx.close(durable.follows, kLogLane);
   // The choice of a failover manager can depend on TCP's silence after a cut.
+  ConnectionSettings tcp = kLinuxTcp;
+  if (ctx.config().connect_timeout > Duration{0}) tcp.set_up = ctx.config().connect_timeout;
   if (ctx.peers<admin::Reports>().empty()) ctx.open(durable.follows, kLogLane);
-  else ctx.open(durable.follows, kLogLane, kLinuxTcp);
+  else ctx.open(durable.follows, kLogLane, tcp);
 }
 
 void PrimaryReplica::on_connected(Ctx& ctx, NodeId peer, Lane lane) {

@@ -117,6 +117,9 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
   f("replica-priority", &Config::replica_priority,
     {"sentinels prefer the lowest number, and never promote 0",
      "los centinelas prefieren el número más bajo, y nunca promueven el 0"});
+  f("connect-timeout", &Config::connect_timeout,
+    {"time after which a replica with a failover manager gives up an attempt to connect; 0s: the limit of TCP",
+     "tiempo tras el que una réplica con gestor del relevo abandona un intento de conexión; 0s: el límite de TCP"});
 }
 
 std::vector<UserText> PrimaryReplica::refuse(const Config& config, const Surroundings& around) {

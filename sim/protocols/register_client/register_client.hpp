@@ -89,6 +89,7 @@ struct RegisterClient {
     bool probe = false;
     /// 0: the rate always applies.
     Duration calm_interval{0};
+    bool skips_stale_hints = false;
     static void fields(Fields<Config>& f);
   };
 
@@ -150,6 +151,8 @@ struct RegisterClient {
     std::vector<NodeId> asked{};
     /// When it was last sent.
     LocalTime sent{};
+    /// With `redirected`: the place of the server that gave the hint.
+    std::size_t hinter = 0;
   };
 
   /// Whom it may ask.

@@ -256,7 +256,9 @@ HealthyCluster Database::healthy(const CatalogueEntry& entry, const Cluster& clu
   if (!is_redis) parts.params.add(kManagerParam, cluster.system == kRepmgr ? "repmgr" : "patroni");
   for (const NodeId host : cluster.model.everybody()) {
     const std::string& server = server_on(host, cluster);
-    add(server, host, one_layer("primary-replica", {{"engine", is_redis ? "redis" : "sql"}}));
+    add(server, host,
+        one_layer("primary-replica", is_redis ? Json{{"engine", "redis"}, {"connect-timeout", "60s"}}
+                                              : Json{{"engine", "sql"}}));
     if (!is_redis) add(agent_on(host, cluster), host, Json::array({fmt::format("${}", kManagerParam)}));
     parts.nodes.add("client-" + server, {{"near", server},
                                          {"stack", one_layer("register-client", {{"servers", server},
@@ -272,6 +274,7 @@ HealthyCluster Database::healthy(const CatalogueEntry& entry, const Cluster& clu
       {{"stack", one_layer("register-client", {{"probe", true},
                                                {"first", server_on(kPrimaryHost, cluster)},
                                                {"rate", "8/s"},
+                                               {"skips-stale-hints", is_redis},
                                                {"calm-interval", config::time_value(kProbeCalmInterval)},
                                                {"write-share", 1},
                                                {"retries", 0}})}});
