@@ -11,6 +11,7 @@
 #include "sim/clusters/advice/database/database.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/database_settings.hpp"
+#include "sim/clusters/config/product.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -326,10 +327,19 @@ std::vector<UserText> Database::untested(const Advice& advice) const {
           "El appendfsync everysec que Redis usa por defecto. Las ejecuciones escriben cada cambio en el disco de inmediato. Una máquina real que cae puede perder cerca de un segundo más."},
       kCancelled{
           "A commit that its client cancels while it waits for a replica. Others can read it, and a failover can lose it.",
-          "Una transacción que su cliente cancela mientras espera a una réplica. Otros pueden leerla, y un relevo puede perderla."};
+          "Una transacción que su cliente cancela mientras espera a una réplica. Otros pueden leerla, y un relevo puede perderla."},
+      kOldRestart{
+          "A restart of Patroni beside a running primary. Before version 3.1.2, that confirms the commits that wait for a replica. If another server was promoted meanwhile, they are lost.",
+          "Un reinicio de Patroni junto a un primario en marcha. Antes de la versión 3.1.2, eso confirma las transacciones que esperan a una réplica. Si entretanto se promovió otro servidor, se pierden."};
+  // Source: Patroni's release notes, "Read GUC's values when joining running Postgres".
+  constexpr config::Version kKeepsSynchronousNames{3, 1, 2};
   std::vector<UserText> lines{say(kProxies), say(kLoad)};
   if (advice.study.system == kRedis) lines.push_back(say(kEverySecond));
   if (advice.study.system == kPostgres) lines.push_back(say(kCancelled));
+  if (const std::string& product = advice.study.product;
+      !product.empty() &&
+      config::read_product(product).is_before(config::Family::patroni, kKeepsSynchronousNames))
+    lines.push_back(say(kOldRestart));
   return lines;
 }
 
