@@ -181,7 +181,10 @@ class Patroni(unittest.TestCase):
 class Prices(unittest.TestCase):
     def test_the_synchronous_mode_names_its_outage_and_what_a_lost_disk_costs(self):
         found = advice("postgres --nodes 3 --zones 3 --exhaustive")
-        self.assertEqual(found["lines"].splitlines()[1:], ["synchronous_mode: true", "failsafe_mode: true"])
+        self.assertEqual(
+            found["lines"].splitlines()[1:],
+            ["synchronous_mode: true", "failsafe_mode: true", "postgresql:", "  use_pg_rewind: true"],
+        )
         self.assertGreater(found["longest-outage-seconds"], found["failover-seconds"] + 10)
         self.assertRegex(
             found["answer"], r"If the link to a replica breaks, the outage lasts up to [67]\d s, which is longer than a failover"
