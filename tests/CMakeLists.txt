@@ -243,6 +243,11 @@ declare_test(follow.erlang tools NEEDS elixir ${follow} Erlang)
 declare_test(newest.redis tools FOLDER real_programs BUILDS netsplit
              COMMAND Python3::Interpreter -B "${tests}/real_programs/newest_redis_test.py" ${program})
 
+# Faults in the real programs, compared with the table of a review. These tests need root.
+set(faults FOLDER real_programs BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/real_programs/real_faults_test.py" ${program})
+declare_test(faults.redis tools NEEDS iproute2 redis-server redis-sentinel ${faults} Redis)
+declare_test(faults.patroni tools NEEDS iproute2 curl patroni python3-etcd etcd-server postgresql ${faults} Patroni)
+
 add_subdirectory(compat)
 if(NETSPLIT_CONFIGURATIONS)
   include(configurations.cmake)

@@ -132,9 +132,9 @@ class Patroni(Operator):
             return self.ask("review", patroni.folder / "db0.yml", live, "--nodes", 3, *version)
 
         with self.subTest("the fix of a review passes the next review, and can be undone"):
-            patroni.run(0, "patronictl edit-config --force -p synchronous_commit=local")
+            patroni.run(0, "patronictl -c db0.yml edit-config --force -p synchronous_commit=local")
             wait_until(lambda: patroni.sql("SHOW synchronous_commit") == "local", "synchronous_commit")
-            patroni.run(0, "patronictl show-config > live.yml")
+            patroni.run(0, "patronictl -c db0.yml show-config > live.yml")
             answer = review(patroni.folder / "live.yml")
             self.assertIs(answer["safe"], False)
             self.assertTrue(self.follow(patroni, answer["steps"]))
@@ -143,7 +143,7 @@ class Patroni(Operator):
             self.follow(patroni, answer["steps"], undoes=True)
             self.assertNotIn("synchronous_mode", patroni.settings())
             self.check_data()
-            patroni.run(0, "patronictl edit-config --force -s postgresql=null")
+            patroni.run(0, "patronictl -c db0.yml edit-config --force -s postgresql=null")
             self.assertEqual(patroni.settings(), before)
 
         with self.subTest("a host without a watchdog stops the operator before any change"):

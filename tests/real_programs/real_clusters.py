@@ -1,4 +1,4 @@
-"""Starts real clusters of Redis, Patroni and Erlang on 127.0.0.1, for follow_advice_test.py."""
+"""Starts real clusters of Redis, Patroni and Erlang on 127.0.0.1. real_hosts.py builds on it."""
 
 import json
 import os
@@ -40,8 +40,8 @@ def wait_until(condition: Callable[[], object], what: str) -> None:
 class Cluster:
     """Processes in a folder of their own. PostgreSQL refuses to run as root, so root starts them as nobody."""
 
-    def __init__(self, test: unittest.TestCase) -> None:
-        self.folder = Path(tempfile.mkdtemp())
+    def __init__(self, test: unittest.TestCase, parent: str | None = None) -> None:
+        self.folder = Path(tempfile.mkdtemp(dir=parent))
         self.processes: dict[int | str, subprocess.Popen[bytes]] = {}
         self.user: dict[str, Any] = {}
         self.environment = {"PATH": os.environ["PATH"], "HOME": str(self.folder), "LC_ALL": "C.UTF-8"}
@@ -114,41 +114,52 @@ class Redis(Cluster):
         return {"primary": self.servers[:1], "each-server": self.servers[::-1], "each-sentinel": self.sentinels}.get(place, [])
 
 
+def etcd_command(n: int, peers: list[str], stores: list[str]) -> list[str]:
+    """Each list has the address and the port of all members: for the other members, and for clients."""
+    members = ",".join(f"e{position}=http://{peer}" for position, peer in enumerate(peers))
+    urls = [f"--{flag}-peer-urls=http://{peers[n]}" for flag in ("listen", "initial-advertise")]
+    urls += [f"--{flag}-client-urls=http://{stores[n]}" for flag in ("listen", "advertise")]
+    return ["etcd", f"--name=e{n}", f"--initial-cluster={members}", *urls]
+
+
+def patroni_file(folder: Path, api: str, server: str, stores: list[str], dcs: str, restapi: str = "") -> str:
+    """The member has the name of its folder. `dcs` and `restapi` are keys of these sections, separated by commas."""
+    programs = max(Path("/usr/lib/postgresql").glob("*/bin/postgres"), key=lambda path: int(path.parts[-3])).parent
+    return f"""scope: shop
+name: {folder.name}
+restapi: {{listen: "{api}", connect_address: "{api}", {restapi}}}
+etcd3:
+  hosts: {",".join(stores)}
+bootstrap:
+  dcs: {{{dcs}}}
+  initdb: [no-sync]
+postgresql:
+  listen: {server}
+  connect_address: {server}
+  data_dir: {folder}/data
+  bin_dir: {programs}
+  pgpass: {folder}/pgpass
+  pg_hba: [host all all all trust, host replication all all trust]
+  parameters: {{unix_socket_directories: {folder}}}
+  authentication:
+    superuser: {{username: postgres, password: {SECRET}}}
+    replication: {{username: copier, password: {SECRET}}}
+"""
+
+
 class Patroni(Cluster):
     def __init__(self, test: unittest.TestCase) -> None:
         super().__init__(test)
         ports = free_ports(12)
         peers, clients, self.apis, self.ports = (ports[at : at + 3] for at in range(0, 12, 3))
-        members = ",".join(f"e{n}=http://{HOST}:{port}" for n, port in enumerate(peers))
+        stores = [f"{HOST}:{port}" for port in clients]
         for n in range(3):
-            peer, client = f"http://{HOST}:{peers[n]}", f"http://{HOST}:{clients[n]}"
-            urls = f"--listen-peer-urls={peer} --initial-advertise-peer-urls={peer} --listen-client-urls={client} --advertise-client-urls={client}"
-            self.start(f"e{n}", "etcd", f"--name=e{n}", f"--initial-cluster={members}", *urls.split())
-        programs = max(Path("/usr/lib/postgresql").glob("*/bin/postgres"), key=lambda path: int(path.parts[-3])).parent
+            self.start(f"e{n}", *etcd_command(n, [f"{HOST}:{port}" for port in peers], stores))
         for n in range(3):
-            self.write(
-                f"db{n}.yml",
-                f"""scope: shop
-name: db{n}
-restapi: {{listen: "{HOST}:{self.apis[n]}", connect_address: "{HOST}:{self.apis[n]}"}}
-etcd3:
-  hosts: {",".join(f"{HOST}:{port}" for port in clients)}
-bootstrap:
-  dcs: {{ttl: 30, loop_wait: 3, retry_timeout: 10}}
-  initdb: [no-sync]
-postgresql:
-  listen: {HOST}:{self.ports[n]}
-  connect_address: {HOST}:{self.ports[n]}
-  data_dir: {self.folder}/db{n}
-  bin_dir: {programs}
-  pgpass: {self.folder}/pgpass{n}
-  pg_hba: [host all all {HOST}/32 trust, host replication all {HOST}/32 trust]
-  parameters: {{unix_socket_directories: {self.folder}}}
-  authentication:
-    superuser: {{username: postgres, password: {SECRET}}}
-    replication: {{username: copier, password: {SECRET}}}
-""",
-            )
+            self.shell(f"mkdir db{n}")
+            api, server = f"{HOST}:{self.apis[n]}", f"{HOST}:{self.ports[n]}"
+            dcs = "ttl: 30, loop_wait: 3, retry_timeout: 10"
+            self.write(f"db{n}.yml", patroni_file(self.folder / f"db{n}", api, server, stores, dcs))
             self.start(f"db{n}", "patroni", f"db{n}.yml")
         wait_until(lambda: self.sql("SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'") == "2", "two replicas")
 
@@ -167,9 +178,7 @@ postgresql:
     def run(self, n: int, command: str) -> str:
         """Replaces the placeholders of the printed commands, as their steps demand."""
         command = command.replace("localhost:8008", f"{HOST}:{self.apis[n]}").replace("-c patroni.yml", f"-c db{n}.yml")
-        return self.shell(
-            f"export PATRONICTL_CONFIG_FILE=db{n}.yml PGHOST={HOST} PGPORT={self.ports[n]} PGUSER=postgres; {command}"
-        )
+        return self.shell(f"export PGHOST={HOST} PGPORT={self.ports[n]} PGUSER=postgres; {command}")
 
     def sql(self, statement: str) -> str:
         return "".join(self.run(n, f'timeout 20 psql -qAtc "{statement}"') for n in self.primaries()).strip()
