@@ -181,7 +181,7 @@ class CostTable {
 
 Json outcome_json(const Outcome& outcome, std::size_t runs, const Study& study) {
   const auto tidy = [](double seconds) { return std::round(seconds * 1e4) / 1e4; };
-  return {{"ending", terms_of(study).ending_keys[static_cast<std::size_t>(outcome.ending)]},
+  return {{"ending", subject_of(study.system).ending_key(outcome)},
           {"outage-seconds", promised_seconds(outcome.outage, study)},
           {"measured-outage-seconds", tidy(outcome.outage)},
           {"lost-seconds", outcome.lost ? Json(tidy(*outcome.lost)) : Json()},
