@@ -171,8 +171,13 @@ constexpr StepForm kOfAllowlist[] = {
       "Conserve las entradas de restapi.allowlist y añada la dirección de cada servidor. No basta con allowlist_include_members, porque Patroni olvida los miembros mientras etcd está caído."}},
     {kCheck,
      kEachServer,
-     {"Send an empty POST to /failsafe of each other server, as with curl -X POST http://SERVER:8008/failsafe. No answer may be \"Access is denied\".",
-      "Envíe un POST vacío a /failsafe de cada uno de los demás servidores, por ejemplo con curl -X POST http://SERVIDOR:8008/failsafe. Ninguna respuesta debe ser \"Access is denied\"."}}};
+     {"Each server must now be allowed to POST to all others. Replace localhost:8008 with the server's REST API, and give curl its password or certificates. Patroni before 3.0 fails this check, and has no failsafe mode.",
+      "Ahora cada servidor debe poder enviar un POST a todos los demás. Sustituya localhost:8008 por la API REST del servidor, y dé a curl su contraseña o sus certificados. Un Patroni anterior a 3.0 no supera esta comprobación, y no tiene modo failsafe."},
+     kPostToAll,
+     "all allowed"}};
+bool has_closed_allowlist(const Change&, const Settings& files) {
+  return files.parameters.values.contains("patroni.failsafe-allowed");
+}
 constexpr StepForm kOfCommit[] = {
     {kCondition,
      kEachServer,
@@ -394,6 +399,8 @@ constexpr Method kInStore{Rollout::live, kPatroniStore},
 /// A key of Patroni or repmgr needs a row only for its own steps, its first version or its place in the
 /// order. Each key of Redis needs one, because it belongs either to the servers or to the sentinels.
 constexpr KeySteps kDatabaseSteps[] = {
+    // It comes first, because its check replaces the condition of failsafe_mode.
+    {Family::patroni, "restapi.allowlist", "", &kInPatroniFile, kOfAllowlist, {3, 0, 0}},
     {Family::patroni, "ttl", "", &kInStore},
     {Family::patroni, "loop_wait", "", &kInStore},
     {Family::patroni, "retry_timeout", "", &kInStore},
@@ -409,13 +416,19 @@ constexpr KeySteps kDatabaseSteps[] = {
     {Family::patroni, "synchronous_mode_strict", "true", &kInStore, kOfStrictMode},
     {Family::patroni, "synchronous_mode_strict", "false", &kInStore},
     {Family::patroni, "synchronous_node_count", "", &kInStore, kOfNodeCount, {2, 0, 0}},
+    {Family::patroni,
+     "failsafe_mode",
+     "true",
+     &kInStore,
+     std::span(kOfFailsafe).last<1>(),
+     {3, 0, 0},
+     has_closed_allowlist},
     {Family::patroni, "failsafe_mode", "true", &kInStore, kOfFailsafe, {3, 0, 0}},
     {Family::patroni, "failsafe_mode", "false", &kInStore},
     {Family::patroni, "postgresql.use_pg_rewind", "true", &kInStore, kOfRewind},
     {Family::patroni, "postgresql.use_pg_rewind", "false", &kInStore},
     {Family::patroni, "watchdog.mode", "required", &kByPatroniRestart, kOfWatchdog},
     {Family::patroni, "watchdog.mode", "off", &kInPatroniFile},
-    {Family::patroni, "restapi.allowlist", "", &kInPatroniFile, kOfAllowlist},
     {Family::patroni, "*", "", &kInStore},
     {Family::repmgr, "failover", "automatic", &kInRepmgrFile, kOfAutomatic},
     {Family::repmgr, "failover", "manual", &kInRepmgrFile, kOfManual},
