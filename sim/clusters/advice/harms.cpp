@@ -20,9 +20,7 @@ constexpr Text kIfFault{"if {}", "si {}"}, kInNamedFault{"in the fault “{}”"
     kIfKubernetes{"if you use Kubernetes and {}", "si usa Kubernetes y {}"},
     kIfPauseOf{"if a member pauses for {}", "si un miembro se queda en pausa {}"},
     kIfPauseOver{"if a member pauses for more than {}", "si un miembro se queda en pausa más de {}"};
-constexpr Text kOutlastsFailover{"{1}, the outage lasts up to {0}, which is longer than a failover",
-                                 "{1}, la parada dura hasta {0}, más que un relevo"},
-    kOutageLasts{"{1}, the outage lasts up to {0}", "{1}, la parada dura hasta {0}"},
+constexpr Text kOutageLasts{"{1}, the outage lasts up to {0}", "{1}, la parada dura hasta {0}"},
     kOutageUntilRepair{"The outage lasts until a repair in {0} {0:fault|faults} ({1}).",
                        "La parada dura hasta una reparación en {0} {0:fallo|fallos} ({1})."},
     kLongestThatEnds{"The longest outage that ends by itself lasts {} {}.",
@@ -190,14 +188,16 @@ std::vector<std::string> Wording::limit_clauses(RowIndex row) const {
 std::string Wording::main_times(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   if (own.candidate.availability == Availability::needs_operator) return "";
-  std::vector<std::string> sentences{as_sentences({failover_clause(row)})};
+  // The time of a database covers each loss of a host, so it has none if one loss lasts until the repair.
+  std::vector<std::string> sentences{
+      own.single_point && rules_of(advice_.study).has_primary ? "" : as_sentences({failover_clause(row)})};
   if (subject_of(advice_.study.system).waits_for_replica(own.candidate))
     sentences.push_back(format(language_, kCommitWaits));
   if (const auto& longest = own.longest_outage;
       longest && !rules_of(advice_.study).has_endless_faults &&
       is_clearly_longer(longest->outcome.outage, own.failover.value_or(0)))
-    sentences.push_back(as_sentences({format(language_, own.failover ? kOutlastsFailover : kOutageLasts,
-                                             promised(longest->outcome.outage), condition(longest->fault))}));
+    sentences.push_back(as_sentences(
+        {format(language_, kOutageLasts, promised(longest->outcome.outage), condition(longest->fault))}));
   sentences.push_back(as_sentences(limit_clauses(row)));
   return as_paragraph(sentences);
 }

@@ -227,8 +227,10 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
   else if (review.fix) page.fix = main_fix(*review.fix, review.settings, language);
   if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
   system_of(review.settings.product).amend(review, page);
+  // The layout that the files show is often the reason for a single point of failure.
   for (const UserText& remark : review.remarks)
-    page.summary = advice::as_paragraph({page.summary, remark.in(language)});
+    if (review.finding == Finding::single_point) page.leads.push_back(remark.in(language));
+    else page.summary = advice::as_paragraph({page.summary, remark.in(language)});
   return page;
 }
 

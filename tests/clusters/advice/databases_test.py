@@ -186,9 +186,7 @@ class Prices(unittest.TestCase):
             ["synchronous_mode: true", "failsafe_mode: true", "postgresql:", "  use_pg_rewind: true"],
         )
         self.assertGreater(found["longest-outage-seconds"], found["failover-seconds"] + 10)
-        self.assertRegex(
-            found["answer"], r"If the link to a replica breaks, the outage lasts up to [67]\d s, which is longer than a failover"
-        )
+        self.assertRegex(found["answer"], r"If the link to a replica breaks, the outage lasts up to [67]\d s")
         lost = {
             row["label"]: [bool(row["faults"][fault]["lost-seconds"]) for fault in ("disk-lost", "alone-then-disk-lost")]
             for row in found["rows"]

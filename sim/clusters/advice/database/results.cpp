@@ -69,7 +69,8 @@ constexpr Text kDatabaseRanks[] = {
     {"no primary at the end", "sin primario al final"},
     {"too many writes lost, or still split", "pérdida excesiva o división permanente"}};
 constexpr Text kDatabaseMissed[] = {
-    {"a failover takes up to {}", "un relevo tarda hasta {}"},
+    {"the loss of a host or zone stops writes for up to {}",
+     "la pérdida de una máquina o de una zona detiene las escrituras hasta {}"},
     {"a pause of {} can cause a failover", "una pausa de {} puede causar un relevo"},
     {"a cut of {} can cause a failover", "un corte de {} puede causar un relevo"}};
 constexpr Text kDatabaseSplitKinds[] = {{"two writers", "dos primarios que escriben"},

@@ -14,7 +14,7 @@ namespace netsplit::advice {
 namespace {
 
 constexpr Text kPasteInto{"Lines for {}", "Líneas para {}"},
-    kWithYours{"Your settings have a risk: {1}, {0}.", "Sus ajustes tienen un riesgo: {1}, {0}."},
+    kWithYours{"Your settings have a risk: {}.", "Sus ajustes tienen un riesgo: {}."},
     kOthersGive{"With your present settings, other faults give {}.",
                 "Con sus ajustes actuales, otros fallos producen {}."};
 constexpr Text kUseChange{"Use {}.", "Use {}."}, kWithChange{"with the change, {}", "con el cambio, {}"},
@@ -100,13 +100,20 @@ class AnswerMaker {
                  configuration_lines(focus_.candidate, study_), procedure_of_focus(advice_), page_.language);
   }
 
+  /// The next fault then finds one server fewer.
+  bool loses_replica(const Risk& risk) const {
+    return focus_.passes() && study_.faults[risk.fault].must_survive &&
+           focus_.cells[risk.fault].worst->needs_copy;
+  }
+
   /// A review whose settings pass the rule has no fix. The remedy of this risk then takes its place.
   std::optional<Risk> urgent_risk() const {
     if (!advice_.is_review() || differs()) return {};
     for (const Risk& risk : risks_of(advice_)) {
-      const bool is_own = rules_of(study_).has_resolver
-                              ? risk.fault == verdict_.restart && !focus_.single_point
-                              : !is_usual(advice_, advice_.focus, risk.fault);
+      const bool is_own =
+          rules_of(study_).has_resolver
+              ? !focus_.single_point && (risk.fault == verdict_.restart || loses_replica(risk))
+              : !is_usual(advice_, advice_.focus, risk.fault);
       if (is_own && risk.remedy && advice_.rows[*risk.remedy].is_available() &&
           advice_.rows[*risk.remedy].cells[risk.fault].ending() < Ending::degraded)
         return risk;
@@ -118,7 +125,7 @@ class AnswerMaker {
     const RowIndex row = risk.remedy.value();
     const Cell& cell = focus_.cells[risk.fault];
     if (risk.fault != verdict_.restart)
-      page_.leads.push_back(words_(kWithYours, words_.consequence(cell), words_.condition(risk.fault)));
+      page_.leads.push_back(words_(kWithYours, words_.risk(advice_.focus, risk.fault)));
     add_remedy(row);
     page_.fix = page_.remedy_fixes.back();
     page_.remedy_fixes.pop_back();
