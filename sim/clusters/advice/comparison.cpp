@@ -16,7 +16,7 @@ constexpr std::size_t kRareOneIn = 10;
 constexpr double kLeastLonger = 3, kLeastLongerShare = 0.1;
 /// A harm is more frequent if its share of so many runs differs by so many points. A doubtful loss counts,
 /// and a doubtful gain does not.
-constexpr std::size_t kRunsForShares = 20, kPointsOfLoss = 15, kPointsOfGain = 30;
+constexpr std::size_t kRunsForShares = 20, kPointsOfLoss = 15, kPointsOfGain = 30, kPointsBesideGain = 5;
 
 Place place_of(const Trial& trial, const Study& study) {
   if (trial.hits_oldest) return Place::primary;
@@ -53,6 +53,7 @@ Outcome worst_of(const std::vector<Outcome>& runs) {
   for (const Outcome& run : runs) {
     worst.lost = std::max(worst.lost, run.lost);
     worst.failover = std::max(worst.failover, run.failover);
+    worst.loses_all = worst.loses_all || run.loses_all;
     worst.has_two_writers = worst.has_two_writers || run.has_two_writers;
     worst.awaits_repair = worst.awaits_repair || run.awaits_repair;
     if (!run.awaits_repair) worst.outage = std::max(worst.outage, run.outage);
@@ -153,8 +154,9 @@ std::optional<Comparison> compare(const Assessment& from, const Assessment& to, 
   const std::vector<Outcome> before = shared_runs(from, to, one, study);
   if (before.empty()) return {};
   const Result now = summed_up(before), changed = summed_up(runs_in(to, one, study));
-  return Comparison{one, now, changed, growth(now, changed, kPointsOfLoss),
-                    growth(changed, now, kPointsOfGain)};
+  const Growth gain = growth(changed, now, kPointsOfGain);
+  return Comparison{one, now, changed,
+                    growth(now, changed, gain == Growth::none ? kPointsOfLoss : kPointsBesideGain), gain};
 }
 
 Trend Comparison::trend() const {

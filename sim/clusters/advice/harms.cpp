@@ -34,8 +34,8 @@ constexpr Text kCommitWaits{
 constexpr Text kAtPlace[] = {{"{} (at the primary)", "{} (en el primario)"},
                              {"{} (at a replica)", "{} (en una réplica)"},
                              {"{} (away from the servers)", "{} (fuera de los servidores)"}};
-constexpr Text kAtMember[] = {{"{} (it hits the oldest member)", "{} (afecta al miembro más antiguo)"},
-                              {"{} (it spares the oldest member)", "{} (no afecta al miembro más antiguo)"}};
+constexpr Text kAtMember[] = {{"{} (tested at the oldest member)", "{} (probado en el miembro más antiguo)"},
+                              {"{} (tested at a younger member)", "{} (probado en un miembro más reciente)"}};
 constexpr Text kLosesAside{
     "One rare fault does not count in the verdict: confirmed writes can be lost {}.",
     "Hay un fallo poco frecuente que no cuenta en el veredicto: pueden perderse escrituras confirmadas {}."};
@@ -191,7 +191,7 @@ std::string Wording::main_times(RowIndex row) const {
   // The time of a database covers each loss of a host, so it has none if one loss lasts until the repair.
   std::vector<std::string> sentences{
       own.single_point && rules_of(advice_.study).has_primary ? "" : as_sentences({failover_clause(row)})};
-  if (subject_of(advice_.study.system).waits_for_replica(own.candidate))
+  if (subject_of(advice_.study.system).commit_path(own.candidate) == CommitPath::replicated)
     sentences.push_back(format(language_, kCommitWaits));
   if (const auto& longest = own.longest_outage;
       longest && !rules_of(advice_.study).has_endless_faults &&

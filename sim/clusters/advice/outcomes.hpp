@@ -54,6 +54,9 @@ struct Outcome {
   /// After a failover, a server keeps writes that the new primary lacks. It follows no primary until a person
   /// copies the database to it.
   bool needs_copy = false;
+  /// The primary restarted without its data, and its replicas copied that. `lost` is then only the age of the
+  /// run.
+  bool loses_all = false;
 };
 
 /// Orders runs by their ending, then by their loss, their lost members and their outage.

@@ -21,7 +21,7 @@ UserText Subject::harm(const Outcome& outcome, const Study& study) const { retur
 
 UserText Subject::manager(const Cluster&) const { return {}; }
 
-bool Subject::waits_for_replica(const Candidate&) const { return false; }
+CommitPath Subject::commit_path(const Candidate&) const { return CommitPath::local; }
 
 std::string Subject::needs(const Advice&, Language) const { return ""; }
 

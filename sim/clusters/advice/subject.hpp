@@ -45,6 +45,9 @@ struct Variation {
 /// `passing` and `lasting` are the two unsafe endings. Two writers can also stay within an accepted loss.
 enum class SplitKind : std::uint8_t { two_writers, passing, lasting };
 
+/// The work of a commit that the runs do not time, the cheapest first.
+enum class CommitPath : std::uint8_t { only_memory, local, replicated };
+
 /// The words that differ between systems.
 struct Terms {
   /// By Ending, for JSON.
@@ -189,7 +192,7 @@ class Subject {
   virtual UserText harm(const Outcome& outcome, const Study& study) const;
   /// The name of the process that decides on a failover. Empty if the members do that.
   virtual UserText manager(const Cluster& cluster) const;
-  virtual bool waits_for_replica(const Candidate& candidate) const;
+  virtual CommitPath commit_path(const Candidate& candidate) const;
   /// Says what the cluster lacks, if no setting passes.
   virtual std::string needs(const Advice& advice, Language language) const;
   virtual std::vector<UserText> untested(const Advice& advice) const = 0;

@@ -18,6 +18,7 @@ constexpr Text kInsteadOf{"{} instead of {}", "{} en vez de {}"},
     kNoEffect{"no effect", "sin efecto"}, kOnlyFailover{"a failover", "un relevo"};
 constexpr Text kLongerOutage{"the outage lasts {} instead of {} {}", "la parada dura {} en vez de {} {}"},
     kShorterLimit{"only pauses of up to {} are safe", "solo son seguras las pausas de hasta {}"},
+    kCommitsUseDisk{"each write also goes to a disk", "cada escritura va también al disco"},
     kCommitsWait{"each commit waits for a replica", "cada confirmación espera a una réplica"};
 constexpr Text kMoreOften{"{}, which was rarer before", "{}, lo que antes era menos frecuente"},
     kWorseInMore{"{0} more {0:fault ends|faults end} worse",
@@ -60,7 +61,7 @@ std::string Wording::result_part(const Outcome& own, const Outcome& other, const
                             is_clearly_longer(waiting_time(other), waiting_time(own));
   std::string outage;
   if (own.awaits_repair) outage = own.has_stopped ? "" : format(language_, subject.terms().endless_outage);
-  else if (waiting_time(own) > 0 && (is_harmless || times_differ || other.awaits_repair))
+  else if (waiting_time(own) > 0 && (is_harmless || own.needs_copy || times_differ || other.awaits_repair))
     outage = format(language_, subject.terms().outage, promised(waiting_time(own)));
   // The others' reaction to a crash is the result of a system without a service.
   const bool only_time_differs = is_harmless && !outage.empty() && own.ending == other.ending &&
@@ -122,11 +123,13 @@ std::string Wording::worse_clause(const Comparison& one) const {
   return has_more_harm(changed, now) ? clause : format(language_, kMoreOften, clause);
 }
 
-std::vector<std::string> Wording::price_clauses(RowIndex from, RowIndex to, std::size_t named) const {
+std::vector<std::string> Wording::price_clauses(RowIndex from, RowIndex to, std::size_t named,
+                                                std::optional<FaultIndex> said) const {
   const Study& study = advice_.study;
   const Subject& subject = subject_of(study.system);
   const Assessment &before = advice_.rows[from], &after = advice_.rows[to];
   std::vector<Comparison> worse = worse_cases(before, after, study);
+  std::erase_if(worse, [&](const Comparison& one) { return one.of.fault == said; });
   std::vector<std::string> clauses;
   if (!after.is_available()) clauses.push_back(unavailable(after.candidate));
   if (const auto now = usual_failover(before, study), changed = usual_failover(after, study);
@@ -141,8 +144,9 @@ std::vector<std::string> Wording::price_clauses(RowIndex from, RowIndex to, std:
       return one.loss == Growth::outage && !is_clearly_longer(waiting_time(one.changed.usual), *changed);
     });
   }
-  if (subject.waits_for_replica(after.candidate) && !subject.waits_for_replica(before.candidate))
-    clauses.push_back(format(language_, kCommitsWait));
+  if (const CommitPath path = subject.commit_path(after.candidate);
+      path > subject.commit_path(before.candidate))
+    clauses.push_back(format(language_, path == CommitPath::replicated ? kCommitsWait : kCommitsUseDisk));
   if (after.pause_doubling && before.pause_doubling &&
       is_clearly_longer(*before.pause_doubling, *after.pause_doubling))
     clauses.push_back(format(language_, kShorterLimit, safe_limit(after)));

@@ -64,7 +64,9 @@ class Wording {
   /// The pause and the cut that a row's members survive, each with its outage.
   std::vector<std::string> limit_clauses(RowIndex row) const;
   /// What gets worse on the way from one row to another. It names so many faults, and counts the others.
-  std::vector<std::string> price_clauses(RowIndex from, RowIndex to, std::size_t named = 1) const;
+  /// It leaves out the fault `said`.
+  std::vector<std::string> price_clauses(RowIndex from, RowIndex to, std::size_t named = 1,
+                                         std::optional<FaultIndex> said = {}) const;
 
   // Sentences.
 

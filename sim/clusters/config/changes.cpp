@@ -85,6 +85,8 @@ std::string Change::line(std::string_view root) const {
   return fmt::format("{}.{}{} = {}", root, is_of_bootstrap ? "" : "cluster.", key, value);
 }
 
+bool Change::is_in_file() const { return key != kPreStopKey && key != kRolloutWaitKey; }
+
 std::string Change::flag() const {
   return removes_key ? "# Remove " + key : fmt::format("-kernel {} {}", key, value);
 }

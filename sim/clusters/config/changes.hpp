@@ -17,6 +17,8 @@ struct Change {
   /// The value that an undo restores. Nothing if netsplit does not know it.
   std::optional<std::string> former{};
 
+  /// False for a change of the deployment.
+  bool is_in_file() const;
   /// "stable-after = 20s"
   std::string text() const;
   /// For vm.args: "-kernel net_ticktime 60".

@@ -44,7 +44,7 @@ constexpr Text kIncludeUnread{"netsplit does not open this include. Name that fi
         "conninfo has no connect_timeout. The runs use 2 s, so a real failover can take much longer",
         "conninfo no tiene connect_timeout. Las ejecuciones usan 2 s, así que un relevo real puede tardar mucho más"},
     kSnapshots{
-        "without appendonly yes, a restart loses the writes since the last snapshot. netsplit simulates no snapshots, so it overstates that loss",
+        "without appendonly yes, a restart loses the writes since the last snapshot. netsplit simulates no snapshots, so its runs lose all data",
         "sin appendonly yes, un reinicio pierde las escrituras posteriores a la última instantánea. netsplit no simula instantáneas, así que exagera esa pérdida"},
     kOtherFile{"netsplit assumes appendonly yes and min-replicas-to-write 0. Name redis.conf too",
                "netsplit supone appendonly yes y min-replicas-to-write 0. Indique también redis.conf"},

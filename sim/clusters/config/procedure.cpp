@@ -43,21 +43,24 @@ const KeySteps* declaration_of(const Change& change, const Settings& files) {
 }
 
 /// The values of the gaps, as StepForm numbers them.
-using Gaps = std::array<std::string, 7>;
+using Gaps = std::array<std::string, 9>;
 
 Gaps gaps_of(const Change& change, const Settings& files) {
   const bool is_database = files.product.is_database();
   std::string root = printable(files.root), file = printable(files.program_file);
   if (root.empty()) root = is_database ? "mymaster" : files.product.root();
   if (file.empty()) file = files.product.family == Family::repmgr ? "repmgr.conf" : "patroni.yml";
-  const std::string line = change.line(root);
-  return {is_database ? shell_word(root) : root,
-          change.key,
-          change.value,
-          change.key.substr(change.key.rfind('.') + 1),
-          change.former.value_or(""),
-          shell_file(file),
-          line.substr(0, line.find(" = "))};
+  const std::string line = change.line(root), client = files.product.is_valkey ? "valkey-cli" : "redis-cli";
+  return {
+      is_database ? shell_word(root) : root,
+      change.key,
+      change.value,
+      change.key.substr(change.key.rfind('.') + 1),
+      change.former.value_or(""),
+      shell_file(file),
+      line.substr(0, line.find(" = ")),
+      client + (files.server_port.empty() || files.server_port == "6379" ? "" : " -p " + files.server_port),
+      client + " -p " + (files.sentinel_port.empty() ? "26379" : files.sentinel_port)};
 }
 
 std::string with_gaps_filled(std::string_view form, const Gaps& gaps) {

@@ -279,9 +279,8 @@ constexpr StepForm kOfFence[] = {
 
 // Redis and Sentinel.
 
-constexpr std::string_view kConfigGet = "redis-cli CONFIG GET {1} | paste -sd' '",
-                           kSentinelGet =
-                               "redis-cli -p 26379 SENTINEL MASTER {0} | grep -A1 -x {1} | paste -sd' '";
+constexpr std::string_view kConfigGet = "{7} CONFIG GET {1} | paste -sd' '",
+                           kSentinelGet = "{8} SENTINEL MASTER {0} | grep -A1 -x {1} | paste -sd' '";
 constexpr Text kNoteValues{
     "Note the present values. If the undo has different ones, put yours into it.",
     "Anote los valores actuales. Si el paso para deshacerlo tiene otros, ponga en él los suyos."},
@@ -289,39 +288,38 @@ constexpr Text kNoteValues{
 constexpr StepForm kRedisServer[] = {
     {kCondition,
      kEachServer,
-     {"redis-cli must reach the server. Export its password as REDISCLI_AUTH. If its port is not 6379, add -p to each command.",
-      "redis-cli debe llegar al servidor. Exporte su contraseña como REDISCLI_AUTH. Si su puerto no es el 6379, añada -p a cada orden."},
-     "redis-cli PING",
+     {"The client must reach the server. Export its password as REDISCLI_AUTH. If a server has another port, give it with -p in each command.",
+      "El cliente debe llegar al servidor. Exporte su contraseña como REDISCLI_AUTH. Si un servidor tiene otro puerto, indíquelo con -p en cada orden."},
+     "{7} PING",
      "PONG"},
     {kBackup, kEachServer, kNoteValues, kConfigGet, "", has_former},
     {kBackup,
      kEachServer,
      {"Save the present values.", "Guarde los valores actuales."},
-     "redis-cli CONFIG GET {1} | tee before-{1}.txt",
+     "{7} CONFIG GET {1} | tee before-{1}.txt",
      "",
      lacks_former},
     {kChange,
      kEachServer,
      {"Change the running server, the replicas first.",
       "Cambie el servidor en marcha, primero las réplicas."},
-     "redis-cli CONFIG SET {1} {2}",
+     "{7} CONFIG SET {1} {2}",
      "OK"},
     {kChange,
      kEachServer,
      {"Save the values. If a chart, an operator or an included file sets these keys, change them there too, and only now. A read-only file makes this command fail, and needs that change too.",
       "Guarde los valores. Si un chart, un operador o un archivo incluido define estas claves, cámbielas también ahí, y no antes. Con un archivo de solo lectura, esta orden falla y también hace falta ese cambio."},
-     "redis-cli CONFIG REWRITE",
+     "{7} CONFIG REWRITE",
      "OK"},
     {kCheck, kEachServer, {"Read the values again.", "Vuelva a leer los valores."}, kConfigGet, "{1} {2}"},
-    {kUndo, kEachServer, kSetFormer, "redis-cli CONFIG SET {1} {4}\nredis-cli CONFIG REWRITE", "OK",
-     has_former},
-    {kUndo, kEachServer, kSetFormer, "redis-cli CONFIG SET $(cat before-{1}.txt)\nredis-cli CONFIG REWRITE",
-     "OK", lacks_former}};
+    {kUndo, kEachServer, kSetFormer, "{7} CONFIG SET {1} {4}\n{7} CONFIG REWRITE", "OK", has_former},
+    {kUndo, kEachServer, kSetFormer, "{7} CONFIG SET $(cat before-{1}.txt)\n{7} CONFIG REWRITE", "OK",
+     lacks_former}};
 constexpr Text kTakeSnapshot{"Take a snapshot. Without appendonly, a restart loads the last one.",
                              "Tome una instantánea. Sin appendonly, un reinicio carga la última."};
 constexpr std::string_view
     kSnapshot =
-        "redis-cli BGSAVE\nwhile redis-cli INFO persistence | grep -q rdb_bgsave_in_progress:1; do sleep 1; done\nredis-cli INFO persistence | grep rdb_last_bgsave_status",
+        "{7} BGSAVE\nwhile {7} INFO persistence | grep -q rdb_bgsave_in_progress:1; do sleep 1; done\n{7} INFO persistence | grep rdb_last_bgsave_status",
     kSnapshotTaken = "Background saving started\nrdb_last_bgsave_status:ok";
 constexpr StepForm kOfAppendOnly[] = {
     {kCondition,
@@ -331,7 +329,7 @@ constexpr StepForm kOfAppendOnly[] = {
     {kCheck,
      kEachServer,
      {"Wait until the append-only file is complete.", "Espere a que el archivo de appendonly esté completo."},
-     "redis-cli INFO persistence",
+     "{7} INFO persistence",
      "aof_enabled:1\naof_rewrite_in_progress:0\naof_rewrite_scheduled:0\naof_last_bgrewrite_status:ok"},
     {kUndo, kEachServer, kTakeSnapshot, kSnapshot, kSnapshotTaken}};
 constexpr StepForm kOfNoAppendOnly[] = {{kBackup, kEachServer, kTakeSnapshot, kSnapshot, kSnapshotTaken}};
@@ -340,42 +338,41 @@ constexpr StepForm kOfMinReplicas[] = {
      kPrimary,
      {"At least {2} {2:replica|replicas} must have state=online. With fewer, the primary refuses all writes at once. Redis before 5.0 calls the key min-slaves-to-write.",
       "Al menos {2} {2:réplica debe|réplicas deben} tener state=online. Con menos, el primario rechaza de inmediato toda escritura. Antes de Redis 5.0, la clave se llama min-slaves-to-write."},
-     "test $(redis-cli INFO replication | grep -c state=online) -ge {2} && echo enough",
+     "test $({7} INFO replication | grep -c state=online) -ge {2} && echo enough",
      "enough"},
     {kCheck,
      kPrimary,
      {"The primary must now count its good replicas, and find at least {2}.",
       "El primario debe contar ahora sus réplicas válidas, y encontrar al menos {2}."},
-     "redis-cli INFO replication | awk -F: '/^min_slaves_good_slaves/ && $2 + 0 >= {2} {print \"enough\"}'",
+     "{7} INFO replication | awk -F: '/^min_slaves_good_slaves/ && $2 + 0 >= {2} {print \"enough\"}'",
      "enough"}};
 constexpr StepForm kSentinelSet[] = {
     {kCondition,
      kEachSentinel,
-     {"redis-cli must reach the sentinel, and it must know the primary. If its port is not 26379, change that in each command.",
-      "redis-cli debe llegar al centinela, y este debe conocer el primario. Si su puerto no es el 26379, cámbielo en cada orden."},
-     "redis-cli -p 26379 SENTINEL MASTER {0} | grep -A1 -x flags",
+     {"The client must reach the sentinel, and the sentinel must know the primary. If it has another port, change that in each command.",
+      "El cliente debe llegar al centinela, y este debe conocer el primario. Si tiene otro puerto, cámbielo en cada orden."},
+     "{8} SENTINEL MASTER {0} | grep -A1 -x flags",
      "master"},
     {kBackup, kEachSentinel, kNoteValues, kSentinelGet, "", has_former},
     {kBackup,
      kEachSentinel,
      {"Save the present values.", "Guarde los valores actuales."},
-     "redis-cli -p 26379 SENTINEL MASTER {0} | grep -A1 -x {1} | tee before-{1}.txt",
+     "{8} SENTINEL MASTER {0} | grep -A1 -x {1} | tee before-{1}.txt",
      "",
      lacks_former},
     {kChange,
      kEachSentinel,
      {"Change the running sentinel. It saves its own file, but does not tell the others.",
       "Cambie el centinela en marcha. Guarda su propio archivo, pero no avisa a los demás."},
-     "redis-cli -p 26379 SENTINEL SET {0} {1} {2}",
+     "{8} SENTINEL SET {0} {1} {2}",
      "OK"},
     {kCheck,
      kEachSentinel,
      {"Read the values again.", "Vuelva a leer los valores."},
      kSentinelGet,
      "{1} {2}"},
-    {kUndo, kEachSentinel, kSetFormer, "redis-cli -p 26379 SENTINEL SET {0} {1} {4}", "OK", has_former},
-    {kUndo, kEachSentinel, kSetFormer, "redis-cli -p 26379 SENTINEL SET {0} $(cat before-{1}.txt)", "OK",
-     lacks_former}};
+    {kUndo, kEachSentinel, kSetFormer, "{8} SENTINEL SET {0} {1} {4}", "OK", has_former},
+    {kUndo, kEachSentinel, kSetFormer, "{8} SENTINEL SET {0} $(cat before-{1}.txt)", "OK", lacks_former}};
 constexpr StepForm kOfParallelSyncs[] = {
     {kCondition,
      kCluster,
@@ -385,7 +382,7 @@ constexpr StepForm kOfSentinelQuorum[] = {{kCheck,
                                            kEachSentinel,
                                            {"Enough sentinels must be reachable for this quorum.",
                                             "Debe haber suficientes centinelas accesibles para este cuórum."},
-                                           "redis-cli -p 26379 SENTINEL CKQUORUM {0}",
+                                           "{8} SENTINEL CKQUORUM {0}",
                                            "OK"}};
 
 // A restart of Patroni or repmgrd leaves the database running, so it counts as a live change.

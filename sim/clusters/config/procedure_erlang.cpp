@@ -45,8 +45,8 @@ constexpr NodeShell kElixirShell{
          "Abra IEx con la orden remote de su release, o con iex --remsh. Debe listar todos los demás nodos. Los nodos con distinto net_ticktime se desconectan entre sí, así que un reinicio gradual falla."},
     .asks_node = {"Ask the node in a remote IEx.", "Consulte al nodo en un IEx remoto."},
     .saves =
-        {"Before any node restarts, write -kernel net_ticktime {2} into the vm.args of its release, and into rel/vm.args.eex for later releases. Without a release, pass that flag with --erl. Remove the key from your .exs files.",
-         "Antes de que se reinicie ningún nodo, escriba -kernel net_ticktime {2} en el vm.args de su release, y en rel/vm.args.eex para las siguientes. Sin release, pase esa opción con --erl. Quite la clave de sus archivos .exs."},
+        {"Before any node restarts, write -kernel net_ticktime {2} into the vm.args of its release, and into rel/vm.args.eex for later releases. Without a release, pass that flag with --erl. If an .exs file has the key, remove it there.",
+         "Antes de que se reinicie ningún nodo, escriba -kernel net_ticktime {2} en el vm.args de su release, y en rel/vm.args.eex para las siguientes. Sin release, pase esa opción con --erl. Si un archivo .exs tiene la clave, quítela de él."},
     .restores = {"Put -kernel net_ticktime {4} into vm.args and rel/vm.args.eex.",
                  "Ponga -kernel net_ticktime {4} en vm.args y en rel/vm.args.eex."},
     .nodes = "Node.list(:connected)",

@@ -16,8 +16,9 @@ inline bool lacks_former(const Change& change, const Settings&) { return !change
 
 /// The text and the commands of a step can have these gaps: {0} the path of the product's keys or Sentinel's
 /// name for the primary, {1} the key, {2} its value, {3} the last part of the key, {4} its former value, and
-/// {5} the path of patroni.yml or repmgr.conf. Commands can also have {6}, the whole path of a key of Pekko.
-/// Their other braces stand for themselves.
+/// {5} the path of patroni.yml or repmgr.conf. Commands can also have {6}, the whole path of a key of Pekko,
+/// and {7} and {8}, the client of a Redis server and of a sentinel with its port. Their other braces stand
+/// for themselves.
 struct StepForm {
   ProcedureStep::Kind kind = ProcedureStep::Kind::change;
   StepPlace place = StepPlace::cluster;

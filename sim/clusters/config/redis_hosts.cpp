@@ -13,6 +13,11 @@ constexpr Text kOnLoopback{
     "Each server has a host of its own, although the files name only loopback addresses.",
     "Cada servidor tiene su propia máquina, aunque los archivos solo indican direcciones de loopback."};
 
+/// Port 0 turns plain connections off.
+bool is_port(const std::string& text) {
+  return !text.empty() && text.size() <= 5 && text.front() != '0' && std::ranges::all_of(text, is_digit);
+}
+
 std::size_t distinct_in(const std::vector<Address>& addresses) {
   std::set<std::pair<std::string, std::string>> all;
   for (const Address& address : addresses) all.emplace(address.host, address.port);
@@ -69,8 +74,13 @@ void RedisHosts::describe(Settings& settings) const {
     return std::pair(running == processes_.end() || one != &*running, !one->is_sentinel);
   });
   std::vector<Address> servers, sentinels;
-  for (const Process* one : order)
+  for (const Process* one : order) {
     if (servers.empty() && one->primary) servers.push_back(*one->primary);
+    std::string& port = one->is_sentinel ? settings.sentinel_port : settings.server_port;
+    if (port.empty() && is_port(one->port)) port = one->port;
+  }
+  // The monitored primary decides, because a host can run the servers of several groups.
+  if (!servers.empty() && is_port(servers.front().port)) settings.server_port = servers.front().port;
   if (running != processes_.end()) {
     servers.insert(servers.end(), running->replicas.begin(), running->replicas.end());
     sentinels = running->sentinels;

@@ -10,7 +10,7 @@ class RedisHosts {
  public:
   /// Takes any line, as conf_words() splits it. Requires that it is not about another primary.
   void add(const std::vector<std::string>& words, const Origin& origin, const DatabaseFile* file);
-  /// Fills Settings::servers, Settings::arbiters and Settings::layout.
+  /// Fills the counts, the ports and the layout of the settings.
   void describe(Settings& settings) const;
 
  private:

@@ -118,6 +118,8 @@ struct Settings {
   /// The value of membership.discovery. Empty if the files have neither seed nodes nor keys of Cluster
   /// Bootstrap.
   std::string discovery{};
+  /// The ports of Redis and of Sentinel. Each is empty if the files do not give it.
+  std::string server_port{}, sentinel_port{};
   /// The user has named a workload of Kubernetes, so steps may use kubectl.
   bool has_workload = false;
   /// 0 if their number is not known.

@@ -33,8 +33,8 @@ constexpr Text kSafePause{"Pauses last up to {}, and one of {} must not give two
                           "Las pausas duran hasta {}, y una de {} no debe dar dos instancias"};
 
 constexpr Text kNeedsUpgrade{
-    "{} does not include the resolver, so the change below needs version {} or later.",
-    "{} no incluye el resolutor, así que el cambio de abajo necesita la versión {} o una posterior."};
+    "{} does not include the resolver, so this change needs version {} or later.",
+    "{} no incluye el resolutor, así que este cambio necesita la versión {} o una posterior."};
 
 /// Returns the changes to try, the smallest first.
 std::vector<Parameters> alternatives_to(const Parameters& own, Parameters defaults,

@@ -31,8 +31,8 @@ constexpr Text kChangeKernelKey{
     "Cambie {}, con los pasos de abajo. Como opción de la VM, la clave se escribe así"},
     kChangeInRabbit{"Change {}, with the steps below. In rabbitmq.conf, the key reads",
                     "Cambie {}, con los pasos de abajo. En rabbitmq.conf, la clave se escribe así"},
-    kChangeInElixir{"Replace the value in {} by this flag in vm.args, with the steps below",
-                    "Sustituya el valor de {} por esta opción en vm.args, con los pasos de abajo"},
+    kChangeInElixir{"Remove the value from {}, and put this flag into vm.args, with the steps below",
+                    "Quite el valor de {} y ponga esta opción en vm.args, con los pasos de abajo"},
     kRemoveFrom{"Remove this key from {}", "Quite esta clave de {}"};
 constexpr Text kBriefFaults{"Pauses and brief cuts last up to {}",
                             "Las pausas y los cortes breves duran hasta {}"};

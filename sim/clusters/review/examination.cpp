@@ -17,6 +17,9 @@ constexpr Text kWarnedOf{"Warning: {}.", "Aviso: {}."};
 constexpr Text kNotConfirmed{
     "The advised change passed this test, but no new seeds have confirmed it as a remedy.",
     "El cambio aconsejado superó esta prueba, pero no se ha confirmado como remedio con semillas nuevas."};
+constexpr Text kOnlyByChoice{
+    "The change in the table passes this test, but it adds a single point of failure.",
+    "El cambio de la tabla supera esta prueba, pero añade un punto único de fallo."};
 constexpr Text kNamedCentre{"This review covers only the data centre {0}, with {1} members. ",
                             "Esta revisión solo abarca el centro de datos {0}, con {1} miembros. "},
     kAnyCentre{
@@ -48,9 +51,10 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
   const advice::Cell& fixed = advice.rows[advice.focus].cells[found.fault];
   if (found.remedy) set_remedy(advice, *found.remedy, risk);
   // The fix's runs can lack a rare loss by chance, so passing the rule does not make the fix a remedy.
-  else if (!advice::rules_of(advice.study).excuses_defaults && risk.is_unsafe && fixed.worst &&
-           !fixed.is_unsafe && !advice::price_of_choice(advice))
-    risk.without_remedy = say(kNotConfirmed);
+  else if (const bool is_choice = advice::price_of_choice(advice).has_value();
+           risk.is_unsafe && fixed.worst && !fixed.is_unsafe &&
+           (is_choice || !advice::rules_of(advice.study).excuses_defaults))
+    risk.without_remedy = say(is_choice ? kOnlyByChoice : kNotConfirmed);
   else
     risk.without_remedy = in_both(advice, [&](const advice::Wording& words) {
       return words.without_remedy(advice::kOwnRow, found.fault);

@@ -134,7 +134,10 @@ advice::Page::Fix main_fix(const config::Parameters& to, const config::Settings&
   // An edit of the file alone does not reach a running database, and can harm it.
   if (procedure.rollout == config::Rollout::live) heading = format(language, kChangeLive);
   else if (!places.empty())
-    heading = format(language, places.size() < changes.size() ? kChangeAndAdd : kChangeLines,
+    heading = format(language,
+                     std::ssize(places) < std::ranges::count_if(changes, &config::Change::is_in_file)
+                         ? kChangeAndAdd
+                         : kChangeLines,
                      places_text(places, language));
   return fix_to(to, from, heading, language);
 }
@@ -189,7 +192,7 @@ void add_unread(const config::Settings& settings, const config::FieldNames& name
 
 /// Says how many keys were read, and names the first ones that do not count.
 std::string keys_text(const config::Settings& settings, const std::string& files, Language language) {
-  constexpr std::size_t kMostIdleKeys = 2;
+  constexpr std::size_t kMostIdleKeys = 4;
   const auto key_of = [](const config::KeyNote& note) { return shorten(note.key, kPageWidth - 2); };
   std::string text = format(language, kReadKeys, settings.read.size(), files);
   const std::size_t named = std::min(settings.no_effect.size(), kMostIdleKeys);

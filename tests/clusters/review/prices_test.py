@@ -139,7 +139,7 @@ class Prices(unittest.TestCase):
             self.seen["figures"] += 1
         for seconds in re.findall(r"(\d+) s of writes lost", cell["text"]):
             self.assertIn(int(seconds), {max(1, math.ceil(run["lost"])) for run in runs if "loss" in run["flags"]}, cell)
-        self.assertEqual("writes lost" in cell["text"], "loss" in flags_of(runs), cell)
+        self.assertEqual(" lost" in cell["text"], "loss" in flags_of(runs), cell)
         if "stop" not in flags_of(runs) and not cell["awaits-repair"]:
             longest = max(part["outage-seconds"] for part in (cell, cell["rare"] or cell))
             self.assertGreaterEqual(longest, worst(runs, "outage"), cell)

@@ -268,8 +268,10 @@ UserText Akka::consequence(const Outcome& outcome, bool is_certain, const Study&
 }
 
 UserText Akka::harm(const Outcome& outcome, const Study& study) const {
-  constexpr Text kNeedsOperator{"needs an operator", "hace falta un operador"};
+  constexpr Text kNeedsOperator{"needs an operator", "hace falta un operador"},
+      kOutOfReach{"the survivors are out of reach", "los supervivientes quedan inaccesibles"};
   if (outcome.ending == Ending::stalled && !outcome.lacks_only_holder) return say(kNeedsOperator);
+  if (outcome.ending == Ending::impaired) return say(kOutOfReach);
   if (outcome.ending != Ending::recovered) return ending(outcome, study);
   return say(kEndingWords[static_cast<std::size_t>(Ending::degraded)], outcome.left, outcome.members);
 }

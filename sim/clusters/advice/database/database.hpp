@@ -41,7 +41,7 @@ class Database final : public Subject {
   UserText consequence(const Outcome& outcome, bool is_certain, const Study& study) const override;
   UserText harm(const Outcome& outcome, const Study& study) const override;
   UserText manager(const Cluster& cluster) const override;
-  bool waits_for_replica(const Candidate& candidate) const override;
+  CommitPath commit_path(const Candidate& candidate) const override;
   std::string needs(const Advice& advice, Language language) const override;
   std::vector<UserText> untested(const Advice& advice) const override;
   std::vector<std::string> measures(const Study& study) const override;

@@ -18,7 +18,15 @@ namespace {
 
 constexpr const char *kPromotions = "count(promote)", *kSplitVotes = "count(split-vote)",
                      *kMedianWrite = "p50(register.latency)", *kFaultBegan = "began(fault)",
-                     *kFaultEnded = "ended(fault)", *kStaysOut = "count(stay-out)";
+                     *kFaultEnded = "ended(fault)", *kStaysOut = "count(stay-out)",
+                     *kEmptyStarts = "count(starts-empty)";
+
+constexpr Duration kFirstWrites = std::chrono::seconds{3};
+/// For Outcome::loses_all: an ending, and a clause.
+constexpr Text kAllLost{"all data since the last snapshot lost",
+                        "perdidos todos los datos desde la última instantánea"},
+    kLosesAll{"all data since the last snapshot {2:is|can be} lost",
+              "{2:se pierden|pueden perderse} todos los datos desde la última instantánea"};
 
 constexpr std::string_view kDatabaseEndingKeys[] = {"no-failover", "failover",      "accepted-loss",
                                                     "split-vote",  "awaits-repair", "no-primary",
@@ -191,7 +199,7 @@ std::vector<std::string> Database::measures(const Study& study) const {
                                "no-primary",
                                "no-primary.after",
                                "no-primary.seconds"};
-  if (study.system == kRedis) all.emplace_back(kSplitVotes);
+  if (study.system == kRedis) all.insert(all.end(), {kSplitVotes, kEmptyStarts});
   if (study.system == kPostgres) all.emplace_back(kStaysOut);
   return all;
 }
@@ -210,6 +218,8 @@ Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Stud
   if (has(kFaultEnded)) outcome.lasted = in_seconds(lasted);
   const Duration lost = std::max(time("writes.missing-period"), Duration{1});
   if (has("writes.missing")) outcome.lost = in_seconds(lost);
+  // The clients begin within the first seconds, so such a loss reaches back to their first write.
+  outcome.loses_all = has(kEmptyStarts) && outcome.lost && lost + kFirstWrites >= time(kFaultBegan);
   outcome.is_near_miss = has("two-primaries.seconds") && !outcome.lost;
   outcome.needs_copy = has(kPromotions) && has(kStaysOut);
   // Long timers delay an outage, which can then be short although only the repair ends it.
@@ -224,7 +234,8 @@ Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Stud
   if (awaits_repair) outcome.outage = std::max(outcome.outage, in_seconds(study.times.repair));
   if (outcome.has_stopped) outcome.outage = in_seconds(study.times.full_restart);
   if (has("two-primaries")) outcome.ending = Ending::unsafe_at_end;
-  else if (outcome.lost && lost > study.may_lose) outcome.ending = Ending::unsafe_for_a_while;
+  else if (outcome.loses_all || (outcome.lost && lost > study.may_lose))
+    outcome.ending = Ending::unsafe_for_a_while;
   else if (outcome.has_stopped) outcome.ending = Ending::stopped;
   else if (awaits_repair) outcome.ending = has(kSplitVotes) ? Ending::impaired : Ending::stalled;
   else if (outcome.lost || outcome.needs_copy) outcome.ending = Ending::degraded;
@@ -238,6 +249,7 @@ UserText Database::ending(const Outcome& outcome, const Study& study) const {
   if (outcome.has_two_writers &&
       (outcome.ending == Ending::unsafe_for_a_while || outcome.ending == Ending::degraded))
     text = kTwoWriters;
+  if (outcome.loses_all && outcome.ending == Ending::unsafe_for_a_while) text = kAllLost;
   const UserText words = say(text, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost));
   return names_copy(outcome) ? say(kAndNeedsCopy, words) : words;
 }
@@ -252,6 +264,7 @@ UserText Database::consequence(const Outcome& outcome, bool is_certain, const St
   if (outcome.has_two_writers &&
       (outcome.ending == Ending::unsafe_for_a_while || outcome.ending == Ending::degraded))
     clause = kBothWrite;
+  if (outcome.loses_all && outcome.ending == Ending::unsafe_for_a_while) clause = kLosesAll;
   const UserText words =
       say(clause, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost), is_certain);
   return names_copy(outcome) ? say(kAndStaysOut, words, is_certain) : words;
@@ -259,14 +272,14 @@ UserText Database::consequence(const Outcome& outcome, bool is_certain, const St
 
 UserText Database::harm(const Outcome& outcome, const Study&) const {
   constexpr Text kLost{"{} of writes lost", "{} de escrituras perdidas"}, kBoth{"{}; {}", "{}; {}"},
-      kOneFewer{"one replica fewer", "una réplica menos"};
+      kOneFewer{"the former primary needs a reinit", "el antiguo primario necesita un reinit"};
   UserText text;
   if (outcome.ending == Ending::unsafe_at_end || outcome.ending == Ending::impaired || outcome.has_stopped)
     text = say(
         kDatabaseEndings[static_cast<std::size_t>(outcome.has_stopped ? Ending::stopped : outcome.ending)]);
   if (names_copy(outcome)) text = say(kOneFewer);
   if (!outcome.lost) return text;
-  const UserText loss = say(kLost, Wording::at_most(outcome.lost));
+  const UserText loss = say(outcome.loses_all ? kAllLost : kLost, Wording::at_most(outcome.lost));
   return text.empty() ? loss : say(kBoth, text, loss);
 }
 
@@ -279,10 +292,13 @@ UserText Database::manager(const Cluster& cluster) const {
   return cluster.product.empty() ? say(kAny) : UserText{"Patroni", "Patroni"};
 }
 
-bool Database::waits_for_replica(const Candidate& candidate) const {
-  // The settings have a key only if its value is not the default.
-  return candidate.settings.contains(config::kSynchronousMode) &&
-         !candidate.settings.contains(config::kSynchronousCommit);
+CommitPath Database::commit_path(const Candidate& candidate) const {
+  // The settings have a key only if its value is not the model's default.
+  const Settings& settings = candidate.settings;
+  if (settings.contains("primary-replica.appendonly")) return CommitPath::only_memory;
+  const bool waits =
+      settings.contains(config::kSynchronousMode) && !settings.contains(config::kSynchronousCommit);
+  return waits ? CommitPath::replicated : CommitPath::local;
 }
 
 std::string Database::needs(const Advice& advice, Language language) const {

@@ -22,7 +22,9 @@ constexpr Text kUseChange{"Use {}.", "Use {}."}, kWithChange{"with the change, {
                    "Así, ningún fallo aislado de los probados hace perder escrituras confirmadas."},
     kThenLoses{"One fault then loses at most {} of confirmed writes.",
                "Así, un fallo hace perder como mucho {} de escrituras confirmadas."},
-    kChoiceSteps{"{} has the steps for this setting.", "Los pasos para este ajuste están en {}."},
+    kYourChoice{"netsplit advises neither side of this choice.",
+                "netsplit no aconseja ninguna de las dos opciones."},
+    kChoiceSteps{"{} has the steps for {}.", "Con {} se muestran los pasos para {}."},
     kCutsAreSafe{"With the advised change, those cuts leave one cluster.",
                  "Con el cambio aconsejado, esos cortes dejan un solo clúster."},
     kMeetsGoal{"With the advised change, the settings meet your goal.",
@@ -137,18 +139,17 @@ class AnswerMaker {
   void add_change() {
     page_.is_choice = price_of_choice(advice_).has_value();
     add_table({*present_, advice_.focus}, verdict_.faults);
+    const std::string name =
+        subject_of(study_.system).change(focus_.candidate, advice_.rows[*present_].candidate, study_);
     if (page_.is_choice) {
-      page_.summary = as_paragraph(
-          {words_(kNeedsNoChange),
-           study_.names.is_command_line() ? words_(kChoiceSteps, study_.names.of(Field::details)) : ""});
+      const bool has_flags = study_.names.is_command_line();
+      page_.summary =
+          as_paragraph({words_(kYourChoice),
+                        has_flags ? words_(kChoiceSteps, study_.names.of(Field::details), name) : ""});
       return;
     }
     if (advice_.is_review() && (advice_.is_recommended() || advice_.finding == Finding::untested))
-      page_.leads.push_back(as_paragraph(
-          {words_(
-               kUseChange,
-               subject_of(study_.system).change(focus_.candidate, advice_.rows[*present_].candidate, study_)),
-           gain(), second_change()}));
+      page_.leads.push_back(as_paragraph({words_(kUseChange, name), gain(), second_change()}));
     std::vector<std::string> limits = words_.limit_clauses(advice_.focus);
     if (!limits.empty()) limits.front() = words_(kWithChange, limits.front());
     page_.summary = as_sentences(limits);
@@ -221,11 +222,14 @@ class AnswerMaker {
     const Assessment& by = advice_.rows[*risk.remedy];
     const std::string name = words_.difference(*risk.remedy);
     std::string effect = words_(kPreventsIt, name);
-    if (has_pause_limit(risk.fault) && by.pause_doubling)
+    std::optional<FaultIndex> said;
+    if (has_pause_limit(risk.fault) && by.pause_doubling) {
       effect = words_(kRaisesLimit, name, Wording::safe_limit(by));
-    else if (by.cells[risk.fault].ending() >= Ending::degraded)
+    } else if (by.cells[risk.fault].ending() >= Ending::degraded) {
       effect = words_(kEndsOtherwise, name, words_.consequence(by.cells[risk.fault]));
-    const std::vector<std::string> price = words_.price_clauses(advice_.focus, *risk.remedy);
+      said = risk.fault;
+    }
+    const std::vector<std::string> price = words_.price_clauses(advice_.focus, *risk.remedy, 1, said);
     return price.empty() ? words_(kAtNoPrice, effect)
                          : words_(kAtPrice, effect, fmt::to_string(fmt::join(price, "; ")));
   }

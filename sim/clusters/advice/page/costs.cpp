@@ -23,9 +23,11 @@ constexpr Text kTrendTitles[] = {{"still bad", "sigue mal"},
 constexpr std::string_view kTrendKeys[] = {"still-bad", "better", "mixed", "worse"};
 constexpr Text kLimitUpTo{"up to {}", "hasta {}"}, kLimitOver{"over {}", "más de {}"},
     kNoLimit{"none", "ninguna"}, kPauseGives{"a pause that can give {}", "una pausa que puede dar {}"};
-constexpr Text kEachCommit{"each commit", "cada confirmación"},
-    kWaitsForReplica{"waits for a replica", "espera a una réplica"},
-    kWaitsForNone{"waits for no replica", "no espera a ninguna réplica"};
+constexpr Text kEachCommit{"each commit", "cada confirmación"};
+/// By CommitPath.
+constexpr Text kCommitPaths[] = {{"stays in memory", "se queda en memoria"},
+                                 {"goes to the primary's disk", "va al disco del primario"},
+                                 {"also waits for a replica", "espera además a una réplica"}};
 constexpr Text kOutageIn{"the outage in {} faults (*)", "la parada en {} fallos (*)"},
     kDelayedFaults{"(*) These faults: {}.", "(*) Son estos fallos: {}."};
 
@@ -57,7 +59,7 @@ class CostTable {
       return std::ranges::count(delayed, one.of, &Comparison::of) > 0;
     };
     for (const Comparison& one : worse_cases(from_, to_, study_))
-      if (!is_delayed(one)) add_case(one.trend(), one);
+      if (!is_delayed(one)) add_case(one);
     add_delay(delayed);
     std::vector<Comparison> others = compare(from_, to_, study_);
     std::ranges::stable_sort(others, std::greater{}, [&](const Comparison& one) {
@@ -65,11 +67,8 @@ class CostTable {
       return std::tuple(now.ending >= Ending::degraded && std::ranges::count(first, one.of.fault) > 0,
                         now.ending, study_.faults[one.of.fault].must_survive, now.lost);
     });
-    for (const Comparison& one : others) {
-      const bool is_better = one.trend() == Trend::better || (is_delayed(one) && one.gain == Growth::ending);
-      if ((is_better && !has_doubling_row(one)) || is_still_bad(one))
-        add_case(is_better ? Trend::better : Trend::same, one);
-    }
+    for (const Comparison& one : others)
+      if ((one.trend() == Trend::better && !has_doubling_row(one)) || is_still_bad(one)) add_case(one);
     add_commits();
     add_limits();
     for (Page::CostGroup& group : groups_)
@@ -87,11 +86,11 @@ class CostTable {
     groups_[static_cast<std::size_t>(trend)].rows.push_back(std::move(row));
   }
 
-  void add_case(Trend trend, const Comparison& one) {
-    add(trend, {words_.title(one.of),
-                {words_.result(one.now, one.changed), look_of(one.now)},
-                {words_.result(one.changed, one.now), look_of(one.changed)},
-                {one.of}});
+  void add_case(const Comparison& one) {
+    add(one.trend(), {words_.title(one.of),
+                      {words_.result(one.now, one.changed), look_of(one.now)},
+                      {words_.result(one.changed, one.now), look_of(one.changed)},
+                      {one.of}});
   }
 
   /// A longer timeout delays the failover of many faults alike. Returns those, if there are enough for one
@@ -100,7 +99,7 @@ class CostTable {
     constexpr std::size_t kLeastDelayed = 3;
     std::vector<Comparison> cases = compare(from_, to_, study_);
     std::erase_if(cases, [&](const Comparison& one) {
-      return one.loss != Growth::outage ||
+      return one.loss != Growth::outage || (one.gain == Growth::ending && !has_doubling_row(one)) ||
              is_clearly_longer(one.changed.usual.outage, to_.failover.value_or(0));
     });
     return rules_of(study_).has_one_timeout && cases.size() >= kLeastDelayed ? cases
@@ -152,13 +151,12 @@ class CostTable {
 
   void add_commits() {
     const Subject& subject = subject_of(study_.system);
-    const bool now = subject.waits_for_replica(from_.candidate),
-               changed = subject.waits_for_replica(to_.candidate);
-    const auto cell = [&](bool waits) {
-      return Page::CostCell{words_(waits ? kWaitsForReplica : kWaitsForNone)};
+    const CommitPath now = subject.commit_path(from_.candidate), changed = subject.commit_path(to_.candidate);
+    const auto cell = [&](CommitPath path) {
+      return Page::CostCell{words_(kCommitPaths[static_cast<std::size_t>(path)])};
     };
     if (now != changed)
-      add(changed ? Trend::worse : Trend::better, {words_(kEachCommit), cell(now), cell(changed)});
+      add(changed > now ? Trend::worse : Trend::better, {words_(kEachCommit), cell(now), cell(changed)});
   }
 
   void add_limits() {

@@ -90,7 +90,10 @@ std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& 
       discovery.empty() ? "Bootstrap" : discovery.substr(0, discovery.find('(')), discovery.empty(),
       {"Cluster {}", "Cluster {}"});
   add(Field::workload, {"Pods", "Pods"}, study.restarts.keeps_addresses ? "StatefulSet" : "Deployment",
-      study.restarts.is_workload_assumed, {"a Kubernetes {}", "un {} de Kubernetes"});
+      study.restarts.is_workload_assumed,
+      study.restarts.keeps_addresses ? Text{"fixed addresses, as in a {} of Kubernetes",
+                                            "direcciones fijas, como en un {} de Kubernetes"}
+                                     : Text{"a Kubernetes {}", "un {} de Kubernetes"});
   return fields;
 }
 
