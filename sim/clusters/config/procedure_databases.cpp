@@ -108,7 +108,13 @@ constexpr StepForm kWaitsForReplica{
 constexpr Text kAwaitSynchronous{"Wait for two loops, until a replica is synchronous.",
                                  "Espere dos ciclos, hasta que una réplica sea síncrona."};
 constexpr StepForm kOfSynchronousMode[] = {
-    kWaitsForReplica, {kCheck, kOneNode, kAwaitSynchronous, "patronictl -c {5} list", "Sync Standby"}};
+    kWaitsForReplica,
+    {kCheck, kOneNode, kAwaitSynchronous, "patronictl -c {5} list", "Sync Standby"},
+    {kCheck,
+     kEachServer,
+     {"Upgrade a Patroni that is older than 3.1.2. It has defects that lose confirmed writes in this mode too.",
+      "Actualice Patroni si es anterior a la versión 3.1.2. Tiene defectos que hacen perder escrituras confirmadas también en este modo."},
+     "patroni --version"}};
 constexpr StepForm kOfQuorum[] = {
     {kCondition,
      kEachServer,
@@ -167,8 +173,8 @@ constexpr StepForm kOfTimeline[] = {
 constexpr StepForm kOfAllowlist[] = {
     {kCondition,
      kCluster,
-     {"Keep the entries of restapi.allowlist, and add the address of each server. allowlist_include_members is not enough, because Patroni forgets the members while etcd is down.",
-      "Conserve las entradas de restapi.allowlist y añada la dirección de cada servidor. No basta con allowlist_include_members, porque Patroni olvida los miembros mientras etcd está caído."}},
+     {"Keep the entries of restapi.allowlist, and add the address of each server. allowlist_include_members is not enough, because Patroni can forget the members while etcd is down.",
+      "Conserve las entradas de restapi.allowlist y añada la dirección de cada servidor. No basta con allowlist_include_members, porque Patroni puede olvidar los miembros mientras etcd está caído."}},
     {kCheck,
      kEachServer,
      {"Each server must now be allowed to POST to all others. Replace localhost:8008 with the server's REST API, and give curl its password or certificates. Patroni before 3.0 fails this check, and has no failsafe mode.",
