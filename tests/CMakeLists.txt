@@ -237,7 +237,7 @@ declare_reader(clojure clojure)
 # The printed steps of the advice, followed on the real programs.
 set(follow FOLDER real_programs BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/real_programs/follow_advice_test.py" ${program})
 declare_test(follow.redis tools NEEDS redis-server redis-sentinel ${follow} Redis)
-declare_test(follow.patroni tools NEEDS patroni python3-etcd etcd-server postgresql ${follow} Patroni)
+declare_test(follow.patroni tools NEEDS curl patroni python3-etcd etcd-server postgresql ${follow} Patroni)
 declare_test(follow.erlang tools NEEDS elixir ${follow} Erlang)
 # The keys of the newest releases. Without micromamba, it exits with 77.
 declare_test(newest.redis tools FOLDER real_programs BUILDS netsplit

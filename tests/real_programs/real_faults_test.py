@@ -33,8 +33,8 @@ FAULTS = {
 
 # A promised time may exceed the real one by this factor, plus so many seconds. It covers the worst phase of the timers.
 PESSIMISM, SPARE_SECONDS = 1.25, 15
-# The table's loss has no margin, and its clients write only twice a second. A loss can have two stretches.
-LOSS_TOLERANCE = 3
+# The table's loss has no margin, and a real agent needs time to start. A real loss may exceed it by this factor, plus so many seconds.
+LOSS_FACTOR, LOSS_SECONDS = 1.05, 3
 LAG_SECONDS = 1
 
 
@@ -94,7 +94,7 @@ class Faults(Operator):
             self.assertLessEqual(max(outages), max(one["outage-seconds"] for one in outcomes))
             self.assertLessEqual(cell["outage-seconds"], PESSIMISM * max(outages) + SPARE_SECONDS)
         if promised := [one["lost-seconds"] for one in outcomes if one["lost-seconds"] is not None]:
-            self.assertLessEqual(max(losses, default=0), max(promised) + LOSS_TOLERANCE)
+            self.assertLessEqual(max(losses, default=0), LOSS_FACTOR * max(promised) + LOSS_SECONDS)
             self.assertLessEqual(cell["lost-seconds"] or 0, PESSIMISM * max(losses, default=0) + SPARE_SECONDS)
         elif losses:
             self.assertLess(max(losses), unpromised_loss)
@@ -153,8 +153,10 @@ class Patroni(Faults):
         )
 
     def test_five_hosts_in_three_zones(self):
+        # Before 3.0.3, a former leader overwrites the leader key after this cut, but only through etcd's API v3.
+        uses_v2 = tuple(map(int, self.flags[1].removeprefix("patroni-").split("."))) < (3, 0, 3)
         self.compare(
-            lambda: PatroniHosts(self, THREE_STORES, self.TIMERS),
+            lambda: PatroniHosts(self, THREE_STORES, self.TIMERS, uses_v2=uses_v2),
             self.flags,
             [("zone-cut", "primary")],
             ["synchronous_mode", "synchronous_node_count"],
@@ -165,7 +167,7 @@ class Patroni(Faults):
         self.compare(lambda: PatroniHosts(self, WITNESS, dcs, restapi), self.flags, [("arbiters-die", "primary")], [])
 
     def test_an_allowlist_without_the_servers(self):
-        self.lose_etcd_behind("allowlist: [127.0.0.1], allowlist_include_members: true")
+        self.lose_etcd_behind("allowlist: [127.0.0.1]")
 
     def test_an_allowlist_with_the_servers(self):
         self.lose_etcd_behind("allowlist: [127.0.0.1, 10.0.0.0/24]")

@@ -322,16 +322,17 @@ class RedisHosts(Hosts):
 class PatroniHosts(Hosts):
     port = 5432
 
-    def __init__(self, test: unittest.TestCase, layout: Layout, dcs: str, restapi: str = "") -> None:
+    def __init__(self, test: unittest.TestCase, layout: Layout, dcs: str, restapi: str = "", uses_v2: bool = False) -> None:
         super().__init__(test, layout)
         self.environment |= {"PGUSER": "postgres"}
         peers = [f"{address(host)}:2380" for host in layout.arbiters]
         stores = [f"{address(host)}:2379" for host in layout.arbiters]
         for n, host in enumerate(layout.arbiters):
-            self.launch(host, "arbiter", *etcd_command(n, peers, stores))
+            self.launch(host, "arbiter", *etcd_command(n, peers, stores), *(["--enable-v2"] if uses_v2 else []))
         for host in layout.servers:
             own = address(host)
             text = patroni_file(self.folder / f"h{host}", f"{own}:8008", f"{own}:{self.port}", stores, dcs, restapi)
+            text = text.replace("etcd3:", "etcd:") if uses_v2 else text
             self.launch(host, "agent", "patroni", str(self.write(f"h{host}/patroni.yml", text)))
             wait_until(lambda: self.primaries() == [1], "the first primary")
         streaming = "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'"
