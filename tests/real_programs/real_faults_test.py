@@ -33,8 +33,8 @@ FAULTS = {
 
 # A promised time may exceed the real one by this factor, plus so many seconds. It covers the worst phase of the timers.
 PESSIMISM, SPARE_SECONDS = 1.25, 15
-# The table's loss has no margin, and a real agent needs time to start. A real loss may exceed it by this factor, plus so many seconds.
-LOSS_FACTOR, LOSS_SECONDS = 1.05, 3
+# On a busy machine, a real agent needs time to start. A real loss may exceed the table's by so many seconds.
+LOSS_SECONDS = 2
 LAG_SECONDS = 1
 
 
@@ -94,7 +94,7 @@ class Faults(Operator):
             self.assertLessEqual(max(outages), max(one["outage-seconds"] for one in outcomes))
             self.assertLessEqual(cell["outage-seconds"], PESSIMISM * max(outages) + SPARE_SECONDS)
         if promised := [one["lost-seconds"] for one in outcomes if one["lost-seconds"] is not None]:
-            self.assertLessEqual(max(losses, default=0), LOSS_FACTOR * max(promised) + LOSS_SECONDS)
+            self.assertLessEqual(max(losses, default=0), max(promised) + LOSS_SECONDS)
             self.assertLessEqual(cell["lost-seconds"] or 0, PESSIMISM * max(losses, default=0) + SPARE_SECONDS)
         elif losses:
             self.assertLess(max(losses), unpromised_loss)

@@ -15,7 +15,7 @@ constexpr std::size_t kRareOneIn = 10;
 /// Smaller differences can come from the seeds. The times are in seconds.
 constexpr double kLeastLonger = 3, kLeastLongerShare = 0.1;
 /// A harm is more frequent if its share of so many runs differs by so many points. A doubtful loss counts,
-/// and a doubtful gain does not.
+/// and a doubtful gain does not. A row that shows a gain names even a small loss.
 constexpr std::size_t kRunsForShares = 20, kPointsOfLoss = 15, kPointsOfGain = 30, kPointsBesideGain = 5;
 
 Place place_of(const Trial& trial, const Study& study) {

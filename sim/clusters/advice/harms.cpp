@@ -25,8 +25,8 @@ constexpr Text kOutageLasts{"{1}, the outage lasts up to {0}", "{1}, la parada d
                        "La parada dura hasta una reparación en {0} {0:fallo|fallos} ({1})."},
     kLongestThatEnds{"The longest outage that ends by itself lasts {} {}.",
                      "La parada más larga que termina por sí sola dura {} {}."};
-constexpr Text kHasMargin{"The outages, and the limits of pauses and cuts, have a margin.",
-                          "Las paradas y los límites de las pausas y de los cortes llevan un margen."};
+constexpr Text kHasMargin{"All stated times and limits have a margin.",
+                          "Todos los tiempos y los límites indicados llevan un margen."};
 constexpr Text kCommitWaits{
     "Each commit waits for a replica: one more round trip, and one more write to a disk.",
     "Cada confirmación espera a una réplica: un viaje de ida y vuelta más, y otra escritura en disco."};
@@ -159,7 +159,8 @@ std::string Wording::loss_aside(RowIndex row) const {
 std::string Wording::lost_writes(RowIndex row) const {
   const Assessment& own = advice_.rows[row];
   const Terms& terms = terms_of(advice_.study);
-  if (own.lost || terms.loses_none.empty()) return format(language_, terms.loses, at_most(own.lost));
+  if (own.lost || terms.loses_none.empty())
+    return format(language_, terms.loses, loss(own.lost, advice_.study));
   const std::string aside = loss_aside(row);
   return aside.empty() ? format(language_, terms.loses_none) : aside;
 }
@@ -233,9 +234,10 @@ std::vector<std::pair<std::string, std::vector<std::string>>> Wording::shown_fau
         const bool hides_loss =
             worst->lost && (worst->ending == Ending::unsafe_at_end ||
                             (worst->ending > Ending::degraded && worst->ending < Ending::unsafe_for_a_while));
-        endings.push_back(row.candidate.label + ": " +
-                          (hides_loss ? format(language_, kAlsoLoses, ending(*worst), at_most(worst->lost))
-                                      : ending(*worst)));
+        endings.push_back(
+            row.candidate.label + ": " +
+            (hides_loss ? format(language_, kAlsoLoses, ending(*worst), loss(worst->lost, advice_.study))
+                        : ending(*worst)));
       }
     all.emplace_back(format(language_, kOnlyShown, title(f)), std::move(endings));
   }

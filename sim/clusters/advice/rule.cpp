@@ -153,6 +153,14 @@ FaultRates rates_of(const Study& study) {
   return rates;
 }
 
+/// Adds the margin. The result stays within a goal that the runs have met.
+int promised_within(double measured, Duration goal) {
+  constexpr double kPromiseFactor = 1.05, kPromiseSlack = 1;
+  const double promised = kPromiseFactor * measured + kPromiseSlack;
+  return static_cast<int>(
+      std::ceil(measured <= in_seconds(goal) ? std::min(promised, in_seconds(goal)) : promised));
+}
+
 template <class Is>
 std::vector<RowIndex> rows_that(const Advice& advice, Is is) {
   std::vector<RowIndex> found;
@@ -165,13 +173,13 @@ std::vector<RowIndex> rows_that(const Advice& advice, Is is) {
 }  // namespace
 
 int promised_seconds(double measured, const Study& study) {
-  constexpr double kOutageFactor = 1.05, kOutageSlack = 1;
   if (measured <= 0 || !rules_of(study).has_resolver) return static_cast<int>(std::ceil(measured));
-  double promised = kOutageFactor * measured + kOutageSlack;
-  if (const auto goal = study.goal.find(Demand::failover);
-      goal != study.goal.end() && measured <= in_seconds(goal->second))
-    promised = std::min(promised, in_seconds(goal->second));
-  return static_cast<int>(std::ceil(promised));
+  const auto goal = study.goal.find(Demand::failover);
+  return promised_within(measured, goal == study.goal.end() ? Duration{0} : goal->second);
+}
+
+int promised_loss(double measured, const Study& study) {
+  return promised_within(measured, study.may_lose.value_or(Duration{0}));
 }
 
 Assessment assess(Candidate candidate, const RunsByTrial& runs, const Study& study) {

@@ -53,6 +53,8 @@ inline int with_margin(double seconds) { return static_cast<int>(kLimitShare * s
 /// Returns the outage that an answer states for a measured one: 5 % and 1 s more, rounded up. It is at most
 /// a goal for the failover that the runs have met.
 int promised_seconds(double measured, const Study& study);
+/// The same for a loss, whose goal is Study::may_lose.
+int promised_loss(double measured, const Study& study);
 
 using RunsByTrial = IdVector<TrialIndex, std::vector<Outcome>>;
 

@@ -147,6 +147,10 @@ std::string Wording::promised(std::optional<double> seconds, const Study& study)
   return seconds ? fmt::format("{} s", promised_seconds(*seconds, study)) : "-";
 }
 
+std::string Wording::loss(std::optional<double> seconds, const Study& study) {
+  return seconds ? fmt::format("{} s", promised_loss(*seconds, study)) : "-";
+}
+
 std::string Wording::setting(const Candidate& candidate) const {
   if (!candidate.manager.empty())
     return format(language_, candidate.keys.empty() ? kWithDefaults : kStrategyWith, candidate.manager,

@@ -111,6 +111,8 @@ class Wording {
   /// An outage with its margin. "-" for nothing.
   static std::string promised(std::optional<double> seconds, const Study& study);
   std::string promised(std::optional<double> seconds) const { return promised(seconds, advice_.study); }
+  /// The same for the time of lost writes.
+  static std::string loss(std::optional<double> seconds, const Study& study);
   /// The longest pause that an answer calls safe. It has a margin. Requires Assessment::pause_doubling.
   static std::string safe_limit(const Assessment& row) {
     return at_least(with_margin(row.pause_doubling.value()));

@@ -45,7 +45,7 @@ constexpr Text kIncludeUnread{"netsplit does not open this include. Name that fi
         "conninfo no tiene connect_timeout. Las ejecuciones usan 2 s, así que un relevo real puede tardar mucho más"},
     kSnapshots{
         "without appendonly yes, a restart loses the writes since the last snapshot. netsplit simulates no snapshots, so its runs lose all data",
-        "sin appendonly yes, un reinicio pierde las escrituras posteriores a la última instantánea. netsplit no simula instantáneas, así que exagera esa pérdida"},
+        "sin appendonly yes, un reinicio pierde las escrituras posteriores a la última instantánea. netsplit no simula instantáneas, así que sus ejecuciones pierden todos los datos"},
     kOtherFile{"netsplit assumes appendonly yes and min-replicas-to-write 0. Name redis.conf too",
                "netsplit supone appendonly yes y min-replicas-to-write 0. Indique también redis.conf"},
     kTrailingComment{

@@ -103,6 +103,11 @@ def repeated(folder, table, side, harms_of):
     return [[run for scenario in entry["scenarios"] for run in runs[scenario]] for entry in table]
 
 
+def with_margin(seconds, goal=0):
+    stated = math.ceil(1.05 * max(seconds, 1e-9) + 1)
+    return min(stated, goal) if 0 < goal and seconds <= goal else stated
+
+
 def worst(runs, harm):
     return max(run[harm] for run in runs)
 
@@ -133,12 +138,13 @@ class Prices(unittest.TestCase):
     seen = Counter()
 
     def check_figures(self, cell, runs):
-        outages = {math.ceil(1.05 * run["outage"] + 1) for run in runs}
+        outages = {with_margin(run["outage"]) for run in runs}
+        losses = {with_margin(run["lost"], self.may_lose) for run in runs if "loss" in run["flags"]}
         for seconds in re.findall(r"no writes for (\d+) s", cell["text"]):
             self.assertIn(int(seconds), outages, cell)
             self.seen["figures"] += 1
         for seconds in re.findall(r"(\d+) s of writes lost", cell["text"]):
-            self.assertIn(int(seconds), {max(1, math.ceil(run["lost"])) for run in runs if "loss" in run["flags"]}, cell)
+            self.assertIn(int(seconds), losses, cell)
         self.assertEqual(" lost" in cell["text"], "loss" in flags_of(runs), cell)
         if "stop" not in flags_of(runs) and not cell["awaits-repair"]:
             longest = max(part["outage-seconds"] for part in (cell, cell["rare"] or cell))
@@ -180,6 +186,7 @@ class Prices(unittest.TestCase):
     def check(self, system, seed):
         files, flags = system(random.Random(f"{system.__name__} {seed}"))
         is_database = system is not pekko
+        self.may_lose = int(flags.split()[-1][:-1]) if is_database else 0
         with self.subTest(files=files, flags=flags), tempfile.TemporaryDirectory() as folder:
             for name, lines in files.items():
                 Path(folder, name).write_text("\n".join(lines) + "\n")

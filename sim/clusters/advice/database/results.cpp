@@ -250,7 +250,8 @@ UserText Database::ending(const Outcome& outcome, const Study& study) const {
       (outcome.ending == Ending::unsafe_for_a_while || outcome.ending == Ending::degraded))
     text = kTwoWriters;
   if (outcome.loses_all && outcome.ending == Ending::unsafe_for_a_while) text = kAllLost;
-  const UserText words = say(text, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost));
+  const UserText words =
+      say(text, Wording::promised(outcome.outage, study), Wording::loss(outcome.lost, study));
   return names_copy(outcome) ? say(kAndNeedsCopy, words) : words;
 }
 
@@ -266,11 +267,11 @@ UserText Database::consequence(const Outcome& outcome, bool is_certain, const St
     clause = kBothWrite;
   if (outcome.loses_all && outcome.ending == Ending::unsafe_for_a_while) clause = kLosesAll;
   const UserText words =
-      say(clause, Wording::promised(outcome.outage, study), Wording::at_most(outcome.lost), is_certain);
+      say(clause, Wording::promised(outcome.outage, study), Wording::loss(outcome.lost, study), is_certain);
   return names_copy(outcome) ? say(kAndStaysOut, words, is_certain) : words;
 }
 
-UserText Database::harm(const Outcome& outcome, const Study&) const {
+UserText Database::harm(const Outcome& outcome, const Study& study) const {
   constexpr Text kLost{"{} of writes lost", "{} de escrituras perdidas"}, kBoth{"{}; {}", "{}; {}"},
       kOneFewer{"the former primary needs a reinit", "el antiguo primario necesita un reinit"};
   UserText text;
@@ -279,7 +280,7 @@ UserText Database::harm(const Outcome& outcome, const Study&) const {
         kDatabaseEndings[static_cast<std::size_t>(outcome.has_stopped ? Ending::stopped : outcome.ending)]);
   if (names_copy(outcome)) text = say(kOneFewer);
   if (!outcome.lost) return text;
-  const UserText loss = say(outcome.loses_all ? kAllLost : kLost, Wording::at_most(outcome.lost));
+  const UserText loss = say(outcome.loses_all ? kAllLost : kLost, Wording::loss(outcome.lost, study));
   return text.empty() ? loss : say(kBoth, text, loss);
 }
 
@@ -325,9 +326,10 @@ std::string Database::needs(const Advice& advice, Language language) const {
   if (study.system == kRedis) text += format(language, kAlwaysLoses);
   if (*focus.lost < in_seconds(kLongestOutage) / 2)
     return text +
-           format(
-               language, kAcceptLoss,
-               names.instruction(Field::may_lose, fmt::format("{}s", 5 * std::ceil((*focus.lost + 1) / 5)))) +
+           format(language, kAcceptLoss,
+                  names.instruction(
+                      Field::may_lose,
+                      fmt::format("{}s", 5 * std::ceil(promised_loss(*focus.lost, study) / 5.0)))) +
            (study.system == kRedis && study.may_lose < std::chrono::seconds{4}
                 ? format(language, kShorterLag, names.of(Field::may_lose))
                 : "");

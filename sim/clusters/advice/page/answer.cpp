@@ -167,7 +167,7 @@ class AnswerMaker {
   std::string gain() const {
     const Assessment& before = advice_.rows[*present_];
     if (!review_.unsafe_cuts.empty()) return words_(kCutsAreSafe);
-    if (before.lost && focus_.lost) return words_(kThenLoses, Wording::at_most(focus_.lost));
+    if (before.lost && focus_.lost) return words_(kThenLoses, Wording::loss(focus_.lost, study_));
     if (before.lost) return as_paragraph({words_(kThenLosesNone), words_.loss_aside(advice_.focus)});
     return !before.missed.empty() && focus_.missed.empty() ? words_(kMeetsGoal) : "";
   }

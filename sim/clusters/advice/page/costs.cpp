@@ -182,7 +182,8 @@ Json outcome_json(const Outcome& outcome, std::size_t runs, const Study& study) 
   return {{"ending", subject_of(study.system).ending_key(outcome)},
           {"outage-seconds", promised_seconds(outcome.outage, study)},
           {"measured-outage-seconds", tidy(outcome.outage)},
-          {"lost-seconds", outcome.lost ? Json(tidy(*outcome.lost)) : Json()},
+          {"lost-seconds", outcome.lost ? Json(promised_loss(*outcome.lost, study)) : Json()},
+          {"measured-lost-seconds", outcome.lost ? Json(tidy(*outcome.lost)) : Json()},
           {"awaits-repair", outcome.awaits_repair},
           {"runs", runs}};
 }
