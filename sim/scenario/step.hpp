@@ -254,7 +254,7 @@ struct Intrude {
   Law lag = Constant{Duration{0}};
   /// Only messages of that name; all if empty.
   std::string message{};
-  /// alter, forge: the field that is changed, and into what; drawn unless said.
+  /// alter, forge: the field that is changed, and its new value. By default, both are random.
   std::string field{};
   std::optional<FieldValue> value{};
 };
