@@ -31,7 +31,8 @@ bool is_selected(declared::Selector selects, const Change& change, const Setting
 /// Null if the key declares no steps.
 const KeySteps* declaration_of(const Change& change, const Settings& files) {
   const auto [family, all] = [&]() -> std::pair<Family, std::span<const KeySteps>> {
-    if (files.product.is_database()) return {files.product.family, declared::database_steps()};
+    if (files.product.family == Family::redis) return {Family::redis, declared::redis_steps()};
+    if (files.product.is_database()) return {files.product.family, declared::postgres_steps()};
     if (files.product.is_erlang()) return {Family::erlang, declared::erlang_steps()};
     return {Family::pekko, declared::cluster_steps()};
   }();

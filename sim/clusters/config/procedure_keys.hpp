@@ -56,7 +56,8 @@ struct KeySteps {
 };
 
 /// A procedure changes keys in this order. The first entry that fits a change counts.
-std::span<const KeySteps> database_steps();
+std::span<const KeySteps> postgres_steps();
+std::span<const KeySteps> redis_steps();
 std::span<const KeySteps> cluster_steps();
 std::span<const KeySteps> erlang_steps();
 
