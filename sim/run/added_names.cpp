@@ -54,6 +54,9 @@ constexpr std::pair<Release, std::string_view> kAddedNames[] = {
      "bank-books.overdue-after, membership.stops-layers-first, patroni.quorum-commit, "
      "patroni.synchronous-commit, patroni.adjusts-timers, raft.few-heartbeats, "
      "register-client.calm-interval, shard-controller, sharding.stopping"},
+    {Release::current,
+     "patroni.check-timeline, patroni.failsafe-allowed, primary-replica.connect-timeout, "
+     "register-client.skips-stale-hints, sentinel.parallel-syncs"},
 };
 
 constexpr std::string_view kMarksAfterStorms =

@@ -214,7 +214,7 @@ struct RestartUnsuspected {
 /// Marked once in a failover, when silent replicas have all places of parallel-syncs and others must wait.
 struct AwaitsReplicas {
   static constexpr std::string_view name = "repointing-blocked";
-  static constexpr std::string_view spanish = "espera a una réplica";
+  static constexpr std::string_view spanish = "redirección parada";
   static constexpr std::string_view settings = "parallel-syncs, failover-timeout";
   static constexpr Text says{"{node} does not point {waiting} to the new primary",
                              "{node} no dirige a {waiting} al nuevo primario"};
