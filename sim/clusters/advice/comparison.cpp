@@ -36,9 +36,8 @@ std::vector<Outcome> shared_runs(const Assessment& row, const Assessment& other,
                                  const Study& study) {
   std::vector<Outcome> runs;
   for (const TrialIndex trial : trials_in(one, study))
-    std::ranges::copy_n(row.runs[trial].begin(),
-                        std::min(std::ssize(row.runs[trial]), std::ssize(other.runs[trial])),
-                        std::back_inserter(runs));
+    std::copy_n(row.runs[trial].begin(), std::min(row.runs[trial].size(), other.runs[trial].size()),
+                std::back_inserter(runs));
   return runs;
 }
 

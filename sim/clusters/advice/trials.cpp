@@ -180,7 +180,7 @@ Fault fault_in(const CatalogueEntry& entry, const Cluster& cluster) {
     title = {filled(title, Language::english), filled(title, Language::spanish)};
   };
   fill(fault.title);
-  std::ranges::for_each(fault.placed_titles, fill);
+  for (auto& title : fault.placed_titles) fill(title);
   return fault;
 }
 

@@ -187,7 +187,7 @@ class AkkaReviewer {
       return advice::parameters_of(advice.rows[r].candidate.settings);
     };
     const Parameters chosen = as_hunted(settings_of(advice.focus));
-    std::ranges::stable_partition(rows, [&](advice::RowIndex r) { return settings_of(r) == chosen; });
+    std::ranges::stable_sort(rows, {}, [&](advice::RowIndex r) { return settings_of(r) != chosen; });
     const auto found = std::ranges::find_if(
         rows, [&](advice::RowIndex r) { return hunter.withstands(settings_of(r), flawed); });
     const advice::RowIndex row = found == rows.end() ? advice::kOwnRow : *found;

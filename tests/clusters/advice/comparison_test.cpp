@@ -58,7 +58,7 @@ TEST_CASE("one slow run in forty does not make a slower setting look faster") {
 TEST_CASE("an outcome in more than a tenth of the runs is usual") {
   const Study study = one_fault("postgres");
   std::vector<Outcome> runs(17, outage(25));
-  runs.insert(runs.end(), {outage(40), outage(60), outage(90)});
+  runs.insert(runs.end(), {outage(88), outage(89), outage(90)});
   const Result result = result_of(row(study, runs, {{}}), {FaultIndex{0}, Place::primary}, study).value();
   CHECK_FALSE(result.rare);
   CHECK(result.usual.outage == 90);

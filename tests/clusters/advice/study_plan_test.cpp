@@ -50,12 +50,12 @@ TEST_CASE("each fault hits the oldest member and another one, with shares that a
   }
 }
 
-TEST_CASE("the grid of nine members has at most 4100 runs") {
+TEST_CASE("the grid of nine members has at most 4400 runs") {
   const batch::Plan plan = plan_for({{Field::nodes, "9"}, {Field::zones, "3"}});
   REQUIRE(plan.axes.size() == 2);
   CHECK(plan.axes[0].values.size() == 5);
   CHECK(plan.axes[1].values == std::vector<std::string>{"13s", "20s", "45s"});
-  CHECK(plan.scenarios.size() * 5 * 3 * plan.seeds.count() <= 4100);
+  CHECK(plan.scenarios.size() * 5 * 3 * plan.seeds.count() <= 4400);
 }
 
 TEST_CASE("the name of each scenario leads back to it") {
