@@ -94,7 +94,7 @@ class CostTable {
   }
 
   /// A longer timeout delays the failover of many faults alike. Returns those, if there are enough for one
-  /// row.
+  /// row. That row has their longest outage, so the first fault that must be survived keeps a row of its own.
   std::vector<Comparison> delayed_cases() const {
     constexpr std::size_t kLeastDelayed = 3;
     std::vector<Comparison> cases = compare(from_, to_, study_);
@@ -102,6 +102,9 @@ class CostTable {
       return one.loss != Growth::outage || (one.gain == Growth::ending && !has_doubling_row(one)) ||
              is_clearly_longer(one.changed.usual.outage, to_.failover.value_or(0));
     });
+    const auto plain = std::ranges::find_if(
+        cases, [&](const Comparison& one) { return study_.faults[one.of.fault].must_survive; });
+    if (plain != cases.end()) cases.erase(plain);
     return rules_of(study_).has_one_timeout && cases.size() >= kLeastDelayed ? cases
                                                                              : std::vector<Comparison>{};
   }
