@@ -289,6 +289,11 @@ constexpr ChangedResult kChangedResults[] = {
      [](const Scenario& s) { return has_layer(s, "status-news"); },
      {"After a restart, status-news repeats the reports that others have missed.",
       "Tras un reinicio, status-news repite las noticias que no llegaron a los demás."}},
+    {Release::of_9273ea93,
+     [](const Scenario& s) { return has_layer(s, "membership"); },
+     {"A member that shuts down quarantines the other downed members.",
+      "El miembro que se apaga pone en cuarentena a los demás miembros dados de baja."},
+     "membership.quarantines-at-shutdown=false"},
 };
 
 }  // namespace

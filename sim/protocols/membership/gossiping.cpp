@@ -81,6 +81,13 @@ void ClusterMembership::turn_away(Ctx& ctx, const UniqueAddress& life) const {
            ctx.config().lane);
 }
 
+/// Pekko's ClusterRemoteWatcher quarantines a downed member, and Association.quarantine() sends the notice. It
+/// ignores a node with which no handshake has completed.
+void ClusterMembership::announce_quarantine(Ctx& ctx, const UniqueAddress& life) const {
+  const bool is_known = !ctx.shares_remoting(life.node) || ctx.connection(life.node, {}).is_open();
+  if (ctx.config().quarantine_notice && life.node != ctx.self() && is_known) turn_away(ctx, life);
+}
+
 void ClusterMembership::on_message(Ctx& ctx, NodeId from, const Quarantine& quarantine) {
   if (quarantine.node == state_.self && contains(members_, from))
     ctx.indicate(QuarantinedBy{from, quarantine.cause});

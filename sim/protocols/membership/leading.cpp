@@ -204,6 +204,9 @@ void ClusterMembership::shut_down_when_down(Ctx& ctx) {
   gossip_to_some(ctx, kLastGossips);
   ctx.mark(ShutDown{}, departure_of(ctx.self()));
   ctx.add(0, 1);
+  // Pekko's ClusterDomainEventPublisher.postStop() publishes the removal of all members.
+  for (const Member& m : members)
+    if (m.status == MemberStatus::down && ctx.config().quarantines_at_shutdown) announce_quarantine(ctx, m.id);
   ctx.exit();
 }
 

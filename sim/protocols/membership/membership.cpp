@@ -136,6 +136,9 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
   f("stops-layers-first", &Config::stops_layers_first,
     {"whether a member that hears of its downing lets the layers above stop before it exits, as in Pekko",
      "si el miembro que se entera de su baja deja que se detengan las capas superiores antes de terminar, como en Pekko"});
+  f("quarantines-at-shutdown", &Config::quarantines_at_shutdown,
+    {"whether a member that shuts down quarantines the other downed members, as in Pekko",
+     "si el miembro que se apaga pone en cuarentena a los demás miembros dados de baja, como en Pekko"});
 }
 
 std::optional<RemotingSettings> ClusterMembership::remoting(const Config& config) {

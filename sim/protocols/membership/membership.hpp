@@ -120,6 +120,7 @@ struct ClusterMembership : Membership, ClusterView {
     bool app_version = false, pod_deletion_cost = false;
     Transport transport = Transport::tcp;
     bool stops_layers_first = true;
+    bool quarantines_at_shutdown = true;
     static void fields(Fields<Config>& f);
   };
 
@@ -257,6 +258,7 @@ struct ClusterMembership : Membership, ClusterView {
   bool listens_to(Ctx& ctx, const UniqueAddress& from);
   /// Tells a life that was removed that it was.
   void turn_away(Ctx& ctx, const UniqueAddress& life) const;
+  void announce_quarantine(Ctx& ctx, const UniqueAddress& life) const;
   /// The life that has been a member for longest; null if none of that node is one.
   const Member* member_at(NodeId node) const;
   /// Whether that life of the node is over for certain: it has restarted, or come back at another address.

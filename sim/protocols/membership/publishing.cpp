@@ -144,10 +144,7 @@ void ClusterMembership::tell_member_events(Ctx& ctx, const Members& before) {
     if (m.status == MemberStatus::down) {
       insert(quarantined_, m.id);
       ctx.quarantine_streams(m.id.node, m.id.uid);
-      // Pekko's ClusterRemoteWatcher quarantines a downed member, and Association.quarantine() tells it so.
-      // It ignores a node with which no handshake has completed.
-      const bool is_known = !ctx.shares_remoting(m.id.node) || ctx.connection(m.id.node, {}).is_open();
-      if (ctx.config().quarantine_notice && m.id.node != ctx.self() && is_known) turn_away(ctx, m.id);
+      announce_quarantine(ctx, m.id);
     } else {
       insert(to_quarantine_, m.id);
       ctx.arm(Timer::quarantine, ctx.config().quarantine_removed_node_after,
