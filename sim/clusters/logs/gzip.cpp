@@ -25,6 +25,7 @@ std::string_view GzipReader::next() {
     if (input_.empty()) input_ = rest_();
     if (state_ == State::between_members) {
       state_ = input_.starts_with('\x1f') ? State::in_member : State::ended;
+      if (state_ == State::ended && has_data(input_, rest_)) flaw_ = StreamFlaw::trailing_bytes;
       inflateReset(&stream);
       continue;
     }
@@ -33,7 +34,8 @@ std::string_view GzipReader::next() {
     const int status = inflate(&stream, Z_NO_FLUSH);
     input_.remove_prefix(input_.size() - stream.avail_in);
     // Without input and without progress, the status is Z_BUF_ERROR: the file is cut short.
-    if (status != Z_OK) state_ = status == Z_STREAM_END ? State::between_members : State::damaged;
+    if (status != Z_OK) state_ = status == Z_STREAM_END ? State::between_members : State::ended;
+    if (status != Z_OK && status != Z_STREAM_END) flaw_ = StreamFlaw::damaged;
   }
   return {output_.data(), kBlockSize - stream.avail_out};
 }

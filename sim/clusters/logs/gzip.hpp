@@ -13,7 +13,7 @@ namespace netsplit::logs {
 
 inline bool is_gzip(std::string_view head) { return head.starts_with("\x1f\x8b"); }
 
-/// Reads all members of a gzip file. Like `gzip -d`, it ignores other bytes after a member.
+/// Reads all members of a gzip file. Zeros may follow them, and other bytes count as a flaw.
 class GzipReader {
  public:
   /// Requires is_gzip(head). `rest` must outlive it.
@@ -25,16 +25,17 @@ class GzipReader {
   /// Returns the next block, as Blocks does. After damage, it returns the bytes before it, and then none.
   std::string_view next();
   /// Final once next() has returned an empty block.
-  bool is_damaged() const { return state_ == State::damaged; }
+  StreamFlaw flaw() const { return flaw_; }
 
  private:
-  enum class State : std::uint8_t { in_member, between_members, ended, damaged };
+  enum class State : std::uint8_t { in_member, between_members, ended };
 
   std::unique_ptr<z_stream_s> stream_;
   std::string_view input_;
   const Blocks& rest_;
   std::string output_;
   State state_ = State::in_member;
+  StreamFlaw flaw_ = StreamFlaw::none;
 };
 
 }  // namespace netsplit::logs
