@@ -110,6 +110,24 @@ logs::ClockOffsets given_clocks(const ReplayRequest& request, const logs::Logs& 
   return offsets;
 }
 
+BadInput refusal_of(const logs::UnreadProduct& product, const config::FieldNames& names) {
+  constexpr Text kUnread{"these are logs of {}, which netsplit does not read",
+                         "estos registros son de {}, y netsplit no los lee"};
+  constexpr Text kByCommand{
+      "to simulate the incident, add its faults to a copy of the recipe: `new scenario incident --template {}`",
+      "para simular el incidente, añada sus fallos a una copia de la receta: `new scenario incidente --template {}`"};
+  constexpr Text kByEditor{"to simulate the incident, build a scenario from the recipe {}, and add its faults",
+                           "para simular el incidente, construya un escenario con la receta {} y añada sus fallos"};
+  constexpr Text kReviewCommand{"{}. To test the settings, use `review {}`",
+                                "{}. Para probar los ajustes, use `review {}`"},
+      kReviewFile{"{}. To test the settings, open {}", "{}. Para probar los ajustes, abra {}"};
+  const bool has_commands = names.is_command_line();
+  const UserText hint = say(has_commands ? kByCommand : kByEditor, product.recipe);
+  return {has_commands ? "replay" : "", say(kUnread, product.name),
+          product.settings.empty() ? hint
+                                   : say(has_commands ? kReviewCommand : kReviewFile, hint, product.settings)};
+}
+
 class Replayer {
  public:
   Replayer(logs::Logs logs, const ReplayRequest& request, Runner& runner)
@@ -391,6 +409,7 @@ void check_logs(logs::Logs& logs, const logs::LogFiles& files, const ReplayReque
   constexpr Text kReplayOwnProvider{
       "netsplit does not model this downing provider. The runs repeat its downings from the logs.",
       "netsplit no modela este proveedor de bajas. Las ejecuciones repiten las bajas de los registros."};
+  if (logs.events.empty() && logs.unread_product) throw refusal_of(*logs.unread_product, request.names);
   if (const bool has_commands = request.names.is_command_line(); logs.events.empty() && logs.nodes.empty())
     throw BadInput(has_commands ? "replay" : "", say(kReplayNoLines, logs.lines),
                    say(has_commands ? kReplayNoLinesHint : kChooseOtherFiles));

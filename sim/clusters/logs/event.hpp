@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -155,6 +156,13 @@ struct LogSource {
   std::uint64_t unattributed = 0;
 };
 
+/// A product whose logs netsplit recognises, but does not read.
+struct UnreadProduct {
+  std::string_view name;
+  /// The recipe for such a cluster, and the file that `review` reads. The file is empty if there is none.
+  std::string_view recipe, settings;
+};
+
 struct Logs {
   std::vector<std::string> files;
   /// By NodeId.
@@ -175,6 +183,8 @@ struct Logs {
   std::vector<std::string> empty_files{};
   /// Only those with events, in the order of their first lines.
   std::vector<LogSource> sources{};
+  /// Set if a file begins with the lines of such a product.
+  std::optional<UnreadProduct> unread_product{};
 };
 
 }  // namespace netsplit::logs

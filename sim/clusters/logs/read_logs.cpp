@@ -154,6 +154,22 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
   return header && !row.empty() ? say(kBrokenEnd, first_of_row) : UserText{};
 }
 
+/// Sources: Patroni's ha.py, Redis's sentinel.c, and the packages of etcd.
+std::optional<UnreadProduct> unread_product_in(std::string_view head) {
+  constexpr UnreadProduct kPatroni{"Patroni", "postgres", "patroni.yml"},
+      kSentinel{"Redis Sentinel", "redis", "sentinel.conf"}, kEtcd{"etcd", "raft", ""};
+  // Patroni quotes the errors of etcd, so its words come first.
+  constexpr std::pair<std::string_view, UnreadProduct> kSigns[] = {
+      {"Lock owner: ", kPatroni},       {"no action. I am (", kPatroni}, {"leader lock", kPatroni},
+      {"/patroni/", kPatroni},          {"sdown ", kSentinel},           {"odown master ", kSentinel},
+      {"+switch-master ", kSentinel},   {"+monitor master ", kSentinel}, {"Sentinel ID is ", kSentinel},
+      {"etcdserver", kEtcd},            {"rafthttp", kEtcd},             {"raft.node: ", kEtcd},
+      {"\"logger\":\"raft\"", kEtcd}};
+  for (const auto& [words, product] : kSigns)
+    if (head.find(words) != std::string_view::npos) return product;
+  return {};
+}
+
 /// Returns why a part was not read, or an empty text.
 UserText read_text(const std::string& name, std::string_view head, const Blocks& raw,
                    StreamSplitter& splitter, Logs& logs) {
@@ -166,6 +182,7 @@ UserText read_text(const std::string& name, std::string_view head, const Blocks&
   };
   const Blocks rest = [&] { return decoded(raw()); };
   head = decoded(head);
+  if (!logs.unread_product) logs.unread_product = unread_product_in(head);
   splitter.begin_file(name);
   if (!is_json_document(head)) return read_lines(head, rest, splitter);
   const bool is_one_line = head.find('\n') > head.find_last_not_of(" \r\n");
