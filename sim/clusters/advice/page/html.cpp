@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/say.hpp"
-#include "sim/clusters/advice/page/page.hpp"
+#include "sim/clusters/advice/page/costs.hpp"
 #include "sim/clusters/report_page.hpp"
 
 namespace netsplit::advice {
@@ -50,7 +50,8 @@ class PageHtml {
 
   std::string body() const {
     std::string html = clusters::html_top(page_.verdict, page_.paragraphs(), page_.fields, page_.language) +
-                       costs() + with_class("section", "card panels", fix() + risks());
+                       costs_html(page_.costs, page_.language) +
+                       with_class("section", "card panels", fix() + risks());
     if (!page_.fix.lines.empty())
       html += with_class(
           "section", "card",
@@ -93,29 +94,6 @@ class PageHtml {
       html += html_element("details",
                            html_element("summary", words(kMoreRows, entries.size() - kShown)) + folded);
     return with_class("div", classes, html);
-  }
-
-  std::string costs() const {
-    if (page_.costs.empty()) return "";
-    const auto cell = [](const Page::CostCell& one) {
-      return html_element("td", with_class("div", fmt::format("cell rank{}", static_cast<int>(one.rank)),
-                                           html_text(one.text)));
-    };
-    std::string rows;
-    for (const Page::CostGroup& group : page_.costs) {
-      rows += html_element("tr", html_element("th colspan=\"3\" class=\"fault\"", html_text(group.title)));
-      for (const Page::Cost& row : group.rows)
-        rows += html_element(
-            "tr", with_class("td", "fault", html_text(row.title)) + cell(row.now) + cell(row.changed));
-    }
-    std::string notes;
-    for (const std::string& note : page_.cost_notes()) notes += with_class("p", "dim", html_text(note));
-    const std::string head = html_element(
-        "tr", "<td></td>" + html_element("th", words(kCostsNow)) + html_element("th", words(kCostsChanged)));
-    return with_class("section", "card costs",
-                      html_element("h2", words(kCostsTitle)) +
-                          html_element("table", html_element("thead", head) + html_element("tbody", rows)) +
-                          notes);
   }
 
   static std::string risk_entries(const std::vector<Page::Danger>& dangers) {

@@ -306,14 +306,6 @@ std::string Page::verdict_text() const {
   return text;
 }
 
-std::vector<std::string> Page::cost_notes() const {
-  std::vector<std::string> notes;
-  for (const CostGroup& group : costs)
-    for (const Cost& row : group.rows)
-      if (!row.note.empty()) notes.push_back(row.note);
-  return notes;
-}
-
 std::vector<std::string> Page::paragraphs() const {
   std::vector<std::string> all = leads;
   all.push_back(summary);

@@ -130,7 +130,6 @@ struct Page {
   std::vector<Fix> remedy_fixes{};
 
   std::string verdict_text() const;
-  std::vector<std::string> cost_notes() const;
   /// The leads and the summary.
   std::vector<std::string> paragraphs() const;
   /// The remedies, and then the other rejected settings.

@@ -1,27 +1,12 @@
 // Divides a page into the panels that the window shows.
 
 #include "sim/base/say.hpp"
-#include "sim/clusters/advice/page/page.hpp"
+#include "sim/clusters/advice/page/costs.hpp"
 
 namespace netsplit::advice {
 namespace {
 
 Json column_heading(const Page::Column& column) { return {{"title", column.role}, {"text", column.setting}}; }
-
-Json costs_panel(const Page& page) {
-  const auto cell = [](const Page::CostCell& one) {
-    return Json{{"rank", static_cast<int>(one.rank)}, {"text", one.text}};
-  };
-  Json panel{{"title", kCostsTitle.in(page.language)}, {"notes", page.cost_notes()}};
-  for (const Text& heading : {kCostsNow, kCostsChanged})
-    panel["columns"].push(Json::object().add("title", heading.in(page.language)));
-  for (const Page::CostGroup& group : page.costs) {
-    panel["rows"].push(Json::object().add("title", group.title));
-    for (const Page::Cost& row : group.rows)
-      panel["rows"].push({{"title", row.title}, {"cells", Json::array({cell(row.now), cell(row.changed)})}});
-  }
-  return panel;
-}
 
 void add_steps(const Page::Fix& fix, Json& panel) {
   for (const Page::Step& step : fix.steps)
@@ -103,7 +88,7 @@ Json to_json(const Page& page) {
   if (!page.further_risks.empty())
     report["folds"].push(
         risks_panel(format(page.language, kFurtherRisks, page.further_risks.size()), page.further_risks));
-  if (!page.costs.empty()) report["cards"].push(Json::array().push(costs_panel(page)));
+  if (!page.costs.empty()) report["cards"].push(Json::array().push(costs_panel(page.costs, page.language)));
   report["cards"].push(first);
   if (!page.fix.lines.empty()) {
     Json steps{{"title", page.fix.steps_heading}};

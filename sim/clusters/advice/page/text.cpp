@@ -3,12 +3,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <span>
 
 #include "sim/base/say.hpp"
-#include "sim/clusters/advice/page/page.hpp"
+#include "sim/clusters/advice/page/costs.hpp"
 #include "sim/words/text_page.hpp"
-#include "sim/words/wrapped_table.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -30,21 +28,6 @@ std::string continued_lines(const std::string& command) {
   return text + line + "\n";
 }
 
-constexpr std::string_view kTie = "\u00a0";
-
-/// Ties each number to the next word, so that no line of a narrow cell ends before a unit.
-std::string with_tied_numbers(std::string text) {
-  for (std::size_t at = text.find(' ', 1); at != std::string::npos; at = text.find(' ', at + 1))
-    if (text[at - 1] >= '0' && text[at - 1] <= '9') text.replace(at, 1, kTie);
-  return text;
-}
-
-std::string without_ties(std::string text) {
-  for (std::size_t at = text.find(kTie); at != std::string::npos; at = text.find(kTie, at))
-    text.replace(at, kTie.size(), " ");
-  return text;
-}
-
 class PageText {
  public:
   PageText(const Page& page, bool colour) : page_(page), colour_(colour) {}
@@ -54,7 +37,7 @@ class PageText {
     for (const std::string& lead : page_.leads) opening += paragraph(lead);
     for (const std::string& text : page_.closing) closing += paragraph(text);
     std::vector<std::string> blocks{
-        opening, costs(is_whole),
+        opening, costs_text(page_.costs, is_whole, page_.language),
         paragraph(page_.summary) + risks(format(page_.language, kStillWrong), page_.risks)};
     // The price of a change comes before its steps.
     blocks.insert(page_.costs.empty() ? blocks.begin() + 1 : blocks.end(),
@@ -104,26 +87,6 @@ class PageText {
     for (const Page::Danger& danger : dangers)
       text +=
           paragraph("  - " + danger.harm + (danger.remedy.empty() ? "" : " ") + danger.remedy, Ink::plain, 4);
-    return text;
-  }
-
-  static std::string cell(const std::string& text) {
-    return with_tied_numbers(shorten(printable(text), 2 * kPageWidth));
-  }
-
-  std::string costs(bool is_whole) const {
-    if (page_.costs.empty()) return "";
-    TextRows rows{{"", format(page_.language, kCostsNow), format(page_.language, kCostsChanged)}};
-    for (const Page::CostGroup& group : page_.costs) {
-      rows.push_back({group.title});
-      const std::size_t shown = is_whole ? group.rows.size() : group.shown;
-      for (const Page::Cost& row : std::span(group.rows).first(shown))
-        rows.push_back({"  " + cell(row.title), cell(row.now.text), cell(row.changed.text)});
-      if (shown < group.rows.size())
-        rows.push_back({"  " + format(page_.language, kMoreRows, group.rows.size() - shown)});
-    }
-    std::string text = without_ties(wrapped_table(rows));
-    for (const std::string& note : page_.cost_notes()) text += paragraph(note);
     return text;
   }
 
