@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/search/processes.hpp"
@@ -163,6 +164,24 @@ void describe_runs(const Examination& examination, Review& review) {
           in_both(advice, [](const advice::Wording& words) { return words.times(advice::kOwnRow); });
       !times.empty())
     review.facts.push_back(std::move(times));
+}
+
+std::optional<advice::Advice> compare_settings(config::Settings from, const config::Parameters& to,
+                                               std::size_t members, const Registry& registry,
+                                               const ReviewOptions& options) try {
+  advice::ClusterRequest request{.nodes = advice::SizeRange{members, members}};
+  request.has_lease = from.parameters.strategy == "lease-majority" || to.strategy == "lease-majority";
+  const advice::Cluster cluster = system_of(from.product).fit_cluster(from, request);
+  const batch::Prepared prepared =
+      prepare_review(from.parameters, advice::campaign_for(request, cluster, {}), registry);
+  advice::Search search(
+      study_in(prepared, request.names), prepared, registry,
+      {.purpose = advice::Purpose::review, .changes = {advice::settings_of(to)}, .only_compares = true});
+  finish_search(search, options);
+  if (search.advice().focus == advice::kOwnRow) return {};
+  return search.advice();
+} catch (const BadInput&) {
+  return {};
 }
 
 PendingReview begin_review(config::Settings settings, advice::ClusterRequest request,

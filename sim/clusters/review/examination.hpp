@@ -20,6 +20,12 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
                            const LoadedPrograms& programs, const Registry& registry,
                            const ReviewOptions& options);
 
+/// Runs the catalogue with both settings, in a cluster of so many members. The focus of the result is the
+/// change. Nothing if the catalogue cannot run with them.
+std::optional<advice::Advice> compare_settings(config::Settings from, const config::Parameters& to,
+                                               std::size_t members, const Registry& registry,
+                                               const ReviewOptions& options);
+
 /// `program` begins the commands.
 advice::Page page_of(const Review& review, const std::string& program, Language language);
 

@@ -43,6 +43,7 @@ Search::Search(Study study, const batch::Prepared& prepared, const Registry& reg
       cache_(std::move(study), prepared, registry, options.grid),
       keeps_rows_(options.keeps_rows),
       is_exhaustive_(options.is_exhaustive),
+      only_compares_(options.only_compares),
       gate_(cache_.faults_that([&](const Fault& fault) {
         return fault.must_survive || fault.demand ||
                fault.longest == safe_pause(cache_.study().longest_pause);
@@ -60,7 +61,8 @@ Search::Search(Study study, const batch::Prepared& prepared, const Registry& reg
   for (const Settings& settings : options.changes)
     if (const auto row = cache_.propose(settings, kOwnRow))
       cache_.advice().rows[*row].candidate.is_variation = false;
-  cache_.advice().usual = cache_.add(options.defaults);
+  INVARIANT(!only_compares_ || options.changes.size() == 1, "a comparison has one change");
+  if (!only_compares_) cache_.advice().usual = cache_.add(options.defaults);
 }
 
 std::vector<RunOrder> Search::next() {
@@ -80,6 +82,7 @@ bool Search::advance() {
   const std::uint64_t revision = cache_.revision();
   const auto examine_all = [&] { return all_done(described(), [&](RowIndex row) { return examine(row); }); };
   if (stage_ == Stage::full_stop && !time_full_stop()) return false;
+  if (stage_ == Stage::own && only_compares_) return compare_with_change();
   if (stage_ == Stage::own && !run_own_settings()) return false;
   if (stage_ == Stage::rank && !rank()) return false;
   if (stage_ >= Stage::examine && !(repair() && examine_all())) return false;
@@ -246,6 +249,19 @@ bool Search::run_shown_faults() {
         !is_exhaustive_ && !cache_.row(row).passes() && std::ranges::count(in_full, row) == 0;
     return cache_.need(row, faults, has_lost ? 1 : cache_.seeds());
   });
+}
+
+/// The change is the row after the user's. It is missing if its keys cannot be recommended.
+bool Search::compare_with_change() {
+  const std::uint64_t revision = cache_.revision();
+  const RowIndex change{cache_.advice().rows.size() - 1};
+  if (change != kOwnRow &&
+      !(cache_.need(kOwnRow, counted_, 1) && find_price(cache_, kOwnRow, change) &&
+        all_done(std::vector{kOwnRow, change}, [&](RowIndex row) { return find_doubling(cache_, row); })))
+    return false;
+  cache_.advice().focus = change;
+  if (cache_.revision() == revision) stage_ = Stage::done;
+  return true;
 }
 
 void Search::finish() {

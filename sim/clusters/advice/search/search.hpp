@@ -18,6 +18,8 @@ struct SearchOptions {
   /// Only for a review: the system's defaults, and the changes to try, the smallest first.
   Settings defaults{};
   std::vector<Settings> changes{};
+  /// Only for a review with one change: the search makes the runs for its table, and chooses nothing.
+  bool only_compares = false;
 };
 
 class Search {
@@ -55,6 +57,7 @@ class Search {
   bool examine(RowIndex row);
   bool add_remedies();
   bool run_shown_faults();
+  bool compare_with_change();
 
   std::vector<RowIndex> contenders();
   std::vector<RowIndex> finalists();
@@ -65,7 +68,7 @@ class Search {
   const batch::Prepared& prepared_;
   const Registry& registry_;
   RunCache cache_;
-  bool keeps_rows_, is_exhaustive_;
+  bool keeps_rows_, is_exhaustive_, only_compares_;
   /// The faults that reject most settings, those that the cost needs, and all that can be a risk.
   FaultList gate_, priced_, counted_;
   Stage stage_ = Stage::full_stop;
