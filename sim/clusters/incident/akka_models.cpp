@@ -24,6 +24,8 @@ constexpr Text kGuessedOldest{"{} is the oldest member, or the referee. No line 
 constexpr Text kAllHaveRole{"All members have the role of the strategy.",
                             "Todos los miembros tienen el rol de la estrategia."};
 
+constexpr const char* kWatchers = "membership.monitored-by-nr-of-members";
+
 /// Returns the seconds from the last change of reachability to the first downing.
 std::optional<double> logged_wait(const Incident& incident) {
   std::optional<double> change;
@@ -135,6 +137,8 @@ std::vector<Model> akka_models(Model known, const Incident& incident, const logs
     if (settings->referee.ends_with("@" + incident.members[n].address)) known.referee = NodeId{n};
   const config::Values stated = apply_logged(incident, logs, settings.has_value(), known);
   const config::Parameters& parameters = known.parameters;
+  if (parameters.values.contains(kWatchers))
+    known.watchers = static_cast<std::size_t>(parameters.number(kWatchers));
   const bool guesses = parameters.strategy.empty() ||
                        (incident.has(Kind::decision) && !parameters.has_resolver()) ||
                        (incident.has(Kind::auto_downs) && parameters.strategy != "auto-down");

@@ -9,20 +9,15 @@
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/incident/akka_models.hpp"
+#include "sim/clusters/incident/akka_state.hpp"
 #include "sim/clusters/incident/system.hpp"
 
 namespace netsplit::incident {
 namespace {
 
-constexpr Text kSlowerFailover{"Each failover after a real crash then takes at least {} longer.",
-                               "Cada relevo tras una caída real tarda entonces al menos {} más."},
-    kNeedsLease{
-        "That needs a lease service, and the runs assume that every side reaches it.",
-        "Eso exige un servicio de concesiones, y las ejecuciones suponen que todas las partes lo alcanzan."},
-    kUnstableSplits{"An unstable network can then leave two clusters.",
-                    "Entonces una red inestable puede dejar dos clústeres."},
-    kOldestDecides{"A small side with the oldest member can then stop a large one.",
-                   "Entonces una parte pequeña con el miembro más antiguo puede detener a otra mayor."};
+constexpr Text kNeedsLease{
+    "It also needs a lease service, and the runs assume that every side reaches it.",
+    "Exige además un servicio de concesiones, y las ejecuciones suponen que todas las partes lo alcanzan."};
 constexpr Text kTwoClusters{"two clusters", "dos clústeres"},
     kUndecided{"members stay unreachable", "quedan miembros inalcanzables"},
     kAllStop{"all members stop", "paran todos los miembros"},
@@ -57,12 +52,13 @@ Json akka_layers(const ScenarioWriter& writer, const Incident& incident, const M
   if (model.has_singleton) layers.add("singleton", Json::object());
   layers = writer.with_parameters(std::move(layers));
   Json& membership = layers["membership"];
-  // Who watches whom depends on random ids, so here every member watches all others.
-  if (incident.names.size() > 6) membership.add("monitored-by-nr-of-members", incident.names.size() - 1);
+  // Akka 2.5 has another default than the protocol.
+  if (!model.watchers && !incident.watches_all())
+    membership.add("monitored-by-nr-of-members", incident.system->logs.most_fully_watched - 1);
   // Not every version and transport sends the notice.
   if (!model.parameters.values.contains(kQuarantineNotice) &&
-      std::ranges::count(incident.seen, Decision::down_self_quarantined_by_remote, &Observation::decision) ==
-          0)
+      std::ranges::count(incident.events, Decision::down_self_quarantined_by_remote,
+                         &logs::Event::decision) == 0)
     membership.add("quarantine-notice", false);
   return layers;
 }
@@ -76,20 +72,17 @@ std::vector<OtherSettings> other_akka_settings(const Incident& incident, const M
     all = with_longer(
         own, {config::kStableAfter,
               model.patience(),
-              {config::default_seconds(config::kStableAfter), 2 * model.patience(), longest, 2 * longest},
-              kSlowerFailover});
+              {config::default_seconds(config::kStableAfter), 2 * model.patience(), longest, 2 * longest}});
   if (longest <= kLongestHeartbeatPause)
-    for (OtherSettings& other :
-         with_longer(own, {kHeartbeatPause, own.seconds(kHeartbeatPause), {longest}, kSlowerFailover}))
+    for (OtherSettings& other : with_longer(own, {kHeartbeatPause, own.seconds(kHeartbeatPause), {longest}}))
       all.push_back(std::move(other));
   for (const config::Parameters& reset : config::single_resets(own, incident.members.size()))
     if (reset.of_strategy != own.of_strategy) all.push_back({reset});
   if (own.has_resolver() && std::ranges::count(incident.seen, Decision::down_all, &Observation::decision) > 0)
-    all.push_back(
-        {config::with_value(own, "split-brain.down-all-when-unstable", "off"), say(kUnstableSplits)});
+    all.push_back({config::with_value(own, "split-brain.down-all-when-unstable", "off")});
   all.push_back({config::with_strategy(own, "keep-majority")});
   all.push_back({config::with_strategy(own, "lease-majority"), say(kNeedsLease)});
-  if (incident.oldest) all.push_back({config::with_strategy(own, "keep-oldest"), say(kOldestDecides)});
+  if (incident.oldest) all.push_back({config::with_strategy(own, "keep-oldest")});
   return all;
 }
 
@@ -131,6 +124,7 @@ constexpr System kAkkaSystem{.family = config::Family::pekko,
                              .words = {.all_kept = kAllMembers, .below_tables = kLeaseReached},
                              .detection = akka_detection,
                              .slack = akka_slack,
+                             .end_state = akka_end_state,
                              .models = akka_models,
                              .layers = akka_layers,
                              .other_settings = other_akka_settings,

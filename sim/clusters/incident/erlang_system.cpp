@@ -7,6 +7,7 @@
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/erlang/erlang.hpp"
 #include "sim/clusters/config/changes.hpp"
+#include "sim/clusters/incident/erlang_state.hpp"
 #include "sim/clusters/incident/system.hpp"
 
 namespace netsplit::incident {
@@ -14,10 +15,8 @@ namespace {
 
 constexpr Text kOverlapOff{"prevent_overlapping_partitions is false.",
                            "prevent_overlapping_partitions vale false."};
-constexpr Text kSlowerNotice{"A dead host is then noticed about {} later.",
-                             "La caída de una máquina se nota entonces unos {} más tarde."},
-    kNamesDiffer{"The names of global can then differ between nodes.",
-                 "Entonces los nombres de global pueden diferir entre nodos."};
+constexpr Text kNamesDiffer{"The names of global can then differ between nodes.",
+                            "Entonces los nombres de global pueden diferir entre nodos."};
 constexpr Text kLinksLost{"{0} {0:connection is|connections are} lost",
                           "se {0:pierde|pierden} {0} {0:conexión|conexiones}"},
     kAllConnections{"all connections", "todas las conexiones"};
@@ -64,8 +63,7 @@ std::vector<OtherSettings> other_erlang_settings(const Incident& incident, const
                                                  double longest) {
   const double now = model.detection();
   std::vector<OtherSettings> all = with_longer(
-      model.parameters,
-      {config::kTickTime, now, {2 * now, std::min(2.5 * longest, kLongestTimeout)}, kSlowerNotice});
+      model.parameters, {config::kTickTime, now, {2 * now, std::min(2.5 * longest, kLongestTimeout)}});
   if (has_expulsion(incident))
     all.push_back(
         {config::with_value(model.parameters, config::kPreventOverlap, "false"), say(kNamesDiffer)});
@@ -103,6 +101,7 @@ constexpr System kErlangSystem{.family = config::Family::erlang,
                                          .doubt_of_timeout = kTickUncertain},
                                .detection = erlang_detection,
                                .slack = erlang_slack,
+                               .end_state = erlang_end_state,
                                .models = erlang_models,
                                .layers = erlang_layers,
                                .other_settings = other_erlang_settings,

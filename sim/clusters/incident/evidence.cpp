@@ -41,6 +41,18 @@ constexpr Text kShardsDropped{
 constexpr Text kShardsWaited{
     "On {0}, messages for entities waited for the shard coordinator {1}. One region held up to {2}.",
     "En {0}, los mensajes para entidades esperaron al coordinador de fragmentos {1}. Una región llegó a retener {2}."};
+constexpr Text kStalled{"{} stalled for {}, until {} ({}).", "{} se quedó parado {}, hasta las {} ({})."},
+    kMoreStalls{"{0} The logs show {1} more {1:stall|stalls}.",
+                "{0} Los registros muestran {1} {1:parada|paradas} más."};
+constexpr Text kFoundedAnother{
+    "{} started, got no answer from the other seed nodes, and founded another cluster at {}.",
+    "{} arrancó, no obtuvo respuesta de los demás nodos semilla y fundó otro clúster a las {}."};
+constexpr Text kDownedAllInstead{
+    "{0} took {1} for indirectly connected{2}. Such members remained in its second decision, so it downed all members ({3}).",
+    "{0} atribuyó a {1} una conexión indirecta{2}. En su segunda decisión aún quedaban miembros así, y por eso dio de baja a todos ({3})."},
+    kHadReported{
+        ", because {0:it was|they were} unreachable and had reported others as unreachable",
+        ", porque {0:era inalcanzable y había|eran inalcanzables y habían} marcado a otros como inalcanzables"};
 constexpr Text kAtMoment{"at {}", "a las {}"}, kFromUntil{"from {} to {}", "entre las {} y las {}"};
 
 bool is_about_singleton(const logs::Event& event) {
@@ -65,7 +77,53 @@ UserText doubt_about_successor(const logs::Logs& logs, const Period& period) {
              logs::nodes_text(successors, names_in(logs)));
 }
 
+UserText longest_stall(const std::vector<logs::Event>& events, const logs::Logs& logs) {
+  // A shorter gap is one late heartbeat. Unit: seconds.
+  constexpr double kShortestStall = 2;
+  const auto length = [](const logs::Event& e) { return e.kind == Kind::delayed ? e.seconds : 0; };
+  const auto stalls =
+      std::ranges::count_if(events, [&](const logs::Event& e) { return length(e) >= kShortestStall; });
+  if (stalls == 0) return {};
+  const logs::Event& line = *std::ranges::max_element(events, {}, length);
+  const UserText text = say(kStalled, logs::nodes_text({line.node}, names_in(logs)),
+                            logs::span_text(line.seconds), logs::clock_text(line.time), place_of(line, logs));
+  return stalls == 1 ? text : say(kMoreStalls, text, stalls - 1);
+}
+
+UserText downing_of_all(const std::vector<logs::Event>& events, const logs::Logs& logs) {
+  const auto doubled = std::ranges::find(events, Kind::second_look, &logs::Event::kind);
+  const auto decision = std::find_if(doubled, events.end(), [&](const logs::Event& e) {
+    return !e.indirect.empty() && e.file == doubled->file;
+  });
+  if (decision == events.end()) return {};
+  const bool have_reported = std::ranges::all_of(decision->indirect, [&](NodeId node) {
+    using Record = std::pair<NodeId, NodeId>;
+    return std::ranges::count(decision->records, node, &Record::first) > 0 &&
+           std::ranges::count(decision->records, node, &Record::second) > 0;
+  });
+  return say(kDownedAllInstead, logs::nodes_text({decision->node}, names_in(logs)),
+             logs::nodes_text(decision->indirect, names_in(logs)),
+             have_reported ? say(kHadReported, decision->indirect.size()) : UserText{},
+             place_of(*doubled, logs));
+}
+
 }  // namespace
+
+std::vector<UserText> proven_facts(const std::vector<logs::Event>& events, const EndState& state,
+                                   const logs::Logs& logs) {
+  std::vector<UserText> facts{longest_stall(events, logs), downing_of_all(events, logs)};
+  for (const logs::Event& event : events) {
+    const auto is_its_founding = [&](const RunningCluster& cluster) {
+      return cluster.founding && cluster.founding->node == event.node && cluster.founding->time == event.time;
+    };
+    if (event.kind == Kind::founds && state.is_split() &&
+        std::ranges::count_if(state.clusters, is_its_founding) == 1)
+      facts.push_back(
+          say(kFoundedAnother, logs::nodes_text({event.node}, state.names), logs::clock_text(event.time)));
+  }
+  std::erase_if(facts, [](const UserText& fact) { return fact.empty(); });
+  return facts;
+}
 
 std::vector<UserText> source_sentences(const logs::Logs& logs, bool has_details,
                                        const config::FieldNames& fields) {

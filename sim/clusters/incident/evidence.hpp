@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "sim/clusters/config/field_names.hpp"
-#include "sim/clusters/incident/incident.hpp"
+#include "sim/clusters/incident/end_state.hpp"
 
 namespace netsplit::incident {
 
@@ -20,6 +20,11 @@ UserText singleton_doubt(const logs::Logs& logs, const Period& period);
 /// Whether logs without an incident have a sign of one. Failed connections and waiting regions are usual
 /// while a node starts.
 bool has_signs_of_trouble(const logs::Logs& logs);
+
+/// States the longest stall, a second cluster that a member has founded, and a decision that has downed all
+/// members in place of a few. Each needs only one line.
+std::vector<UserText> proven_facts(const std::vector<logs::Event>& events, const EndState& state,
+                                   const logs::Logs& logs);
 
 /// Returns one sentence for each kind of sharding's lines among the events.
 std::vector<UserText> sharding_harm(const std::vector<logs::Event>& events, const logs::Logs& logs);

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/incident/ring.hpp"
 #include "sim/clusters/incident/scenario.hpp"
 #include "sim/clusters/logs/event_text.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
@@ -14,6 +15,8 @@ namespace {
 
 constexpr Text kThen{"{}; then {}", "{}; después, {}"}, kAtTime{"{} at {}", "{} a las {}"},
     kBeforeTime{"{} before {}", "{} antes de las {}"};
+constexpr Text kManySides{"the network splits into {} sides ({}) {}",
+                          "la red se divide en {} partes ({}) {}"};
 constexpr Text kLogEnds{"it ends at about {}, or shows a new start",
                         "termina hacia las {}, o muestra un arranque"};
 constexpr Text kLogHasGap{"it has a gap from about {}, and then continues",
@@ -118,12 +121,16 @@ Json scenario_of(const Explanation& explanation, const Incident& incident, const
   scenario.add("about",
                both_languages(say(kScenarioAbout, explanation.text, logs::clock_text(writer.zero()))));
   scenario.add("expect", Json::array());
+  const RingMatcher ring(incident, best.model, best.faults);
   for (const Observation& o : incident.seen) {
     // The pause of a delayed heartbeat is a step.
     if (o.kind == Kind::delayed) continue;
+    // In a large cluster, other members of the run watch that peer.
+    Observation expected = o;
+    if (ring.decides(o)) expected.node = kNobody;
     Json expectation{{"says", both_languages(with_remark(observation_text(o, incident),
                                                          both(place_of(incident.events[o.event], logs))))},
-                     {"eventually", condition_of(o, writer)}};
+                     {"eventually", condition_of(expected, writer)}};
     const double margin = tolerance(o, best.model);
     if (!o.is_record)
       expectation.add("from", writer.moment((best.fit.is_loose ? incident.period.from : o.time) - margin));
@@ -170,6 +177,13 @@ UserText sentence_of(const Explanation& explanation, const Incident& incident, c
   Faults faults = explanation.ties.front().faults;
   std::ranges::stable_sort(faults, {}, [](const Fault& fault) { return fault.spans.front().start; });
   UserText text;
+  if (const std::vector<NodeSet> parts = many_sides_of(faults); !parts.empty()) {
+    for (const NodeSet& part : parts)
+      text = joined(text, text.empty() ? "" : " | ", logs::nodes_text(part, incident.names, sides));
+    text = say(kManySides, parts.size(), text, spans_text(*std::ranges::find_if(faults, &Fault::is_cut)));
+    const Faults all = faults;
+    std::erase_if(faults, [&](const Fault& fault) { return is_among_first_cuts(fault, all); });
+  }
   for (const Fault& fault : faults) {
     const UserText one = joined(worded(fault, explanation, incident, sides),
                                 fault.kind == FaultKind::overload ? ", " : " ", spans_text(fault));

@@ -1,6 +1,8 @@
 #include "sim/clusters/incident/fault.hpp"
 
+#include <algorithm>
 #include <cmath>
+#include <set>
 
 #include "sim/base/say.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
@@ -40,6 +42,33 @@ constexpr Text kAtAbout{"at about {}", "hacia las {}"}, kForSpan{"{} for {}", "{
 bool Fault::hits(NodeId from, NodeId to) const {
   return (contains(these, from) && contains(those, to)) ||
          (kind != FaultKind::one_way && contains(these, to) && contains(those, from));
+}
+
+bool is_among_first_cuts(const Fault& fault, const Faults& faults) {
+  constexpr double kTogether = 2;  // seconds
+  return fault.is_cut() && std::ranges::none_of(faults, [&](const Fault& other) {
+           return other.spans.front().start < fault.spans.front().start - kTogether;
+         });
+}
+
+std::vector<NodeSet> many_sides_of(const Faults& faults) {
+  Faults cuts;
+  NodeSet members;
+  for (const Fault& fault : faults)
+    if (is_among_first_cuts(fault, faults))
+      members = set_union(members, set_union(cuts.emplace_back(fault).these, fault.those));
+  std::set<NodeSet> sides;
+  std::size_t placed = 0;
+  for (const NodeId member : members) {
+    NodeSet reached = members;
+    std::erase_if(reached, [&](NodeId other) {
+      return std::ranges::any_of(
+          cuts, [&](const Fault& cut) { return cut.hits(member, other) || cut.hits(other, member); });
+    });
+    placed += sides.insert(reached).second ? reached.size() : 0;
+  }
+  if (sides.size() < 3 || placed != members.size()) return {};
+  return {sides.begin(), sides.end()};
 }
 
 UserText fault_text(const Fault& fault, const std::vector<std::string>& names, bool has_direction,

@@ -69,6 +69,12 @@ struct Fault {
 };
 using Faults = std::vector<Fault>;
 
+/// Returns the sides into which the first cuts divide the members, if they begin together and leave at least
+/// three sides. Otherwise it is empty.
+std::vector<NodeSet> many_sides_of(const Faults& faults);
+/// Whether the fault is one of those cuts.
+bool is_among_first_cuts(const Fault& fault, const Faults& faults);
+
 /// "c pauses". `has_direction` is false if a cut in another direction fits too.
 UserText fault_text(const Fault& fault, const std::vector<std::string>& names, bool has_direction = true,
                     const logs::Sides& sides = {});

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "sim/base/math.hpp"
+#include "sim/clusters/incident/ring.hpp"
 #include "sim/clusters/incident/system.hpp"
 
 namespace netsplit::incident {
@@ -63,10 +64,8 @@ bool would_be_logged(const Observation& event, const Incident& incident, const M
                             event.kind == Kind::removes || event.kind == Kind::removes_leaver;
   if (is_of_leader && incident.members.back().address.empty()) return false;
   switch (event.kind) {
-    // In a large cluster, only some members watch each node.
-    case Kind::unreachable: return incident.watches_all();
-    case Kind::reachable: return member.has_info && incident.watches_all();
     case Kind::delayed: return incident.system->logs.shows_pauses;
+    case Kind::unreachable:
     case Kind::decision:
     case Kind::timeout:
     case Kind::expels: return true;
@@ -207,8 +206,16 @@ Fit compare(const Run& run, const Incident& incident, const Model& model, const 
   Fit fit;
   std::vector<Observation> events = run.events;
   sift(events);
+  const RingMatcher ring(incident, model, faults);
+  ring.drop_logged(events);
   std::vector<bool> is_taken(events.size());
   for (const Observation& line : incident.seen) {
+    if (ring.decides(line)) {
+      if (ring.explains(run.events, line)) continue;
+      fit.missed.push_back(line);
+      fit.cost += weight_of(line) * line.certainty;
+      continue;
+    }
     double nearest = tolerance(line, model);
     std::optional<std::size_t> match;
     for (std::size_t e = 0; e < events.size() && events[e].time < line.time + nearest; ++e) {
@@ -242,7 +249,15 @@ Fit compare(const Run& run, const Incident& incident, const Model& model, const 
 }
 
 bool is_refuted(const Fault& fault, const Incident& incident, const Model& model) {
-  return contradictions(fault, incident, model).size() >= kRefutingLines;
+  // Both nodes have run from their loss of each other until that line.
+  const auto excludes_crash = [&](const logs::Event& line) {
+    const Span& span = fault.spans.front();
+    return line.is_while_running && span.start < line.time &&
+           span.end.value_or(line.time) > line.time - model.slack() &&
+           (contains(fault.these, line.node) || !set_intersection(fault.these, line.peers).empty());
+  };
+  return (fault.is_crash() && std::ranges::any_of(incident.events, excludes_crash)) ||
+         contradictions(fault, incident, model).size() >= kRefutingLines;
 }
 
 }  // namespace netsplit::incident

@@ -33,7 +33,7 @@ double tolerance(const Observation& observation, const Model& model);
 
 Fit compare(const Run& run, const Incident& incident, const Model& model, const Faults& faults);
 
-/// Whether so many lines contradict the fault that it needs no run. One line never does.
+/// Whether a line excludes the fault, or so many lines contradict it that it needs no run.
 bool is_refuted(const Fault& fault, const Incident& incident, const Model& model);
 
 }  // namespace netsplit::incident

@@ -16,6 +16,8 @@ namespace {
 
 using logs::Event;
 
+constexpr double kLongestShutdown = 60;  // seconds
+
 bool is_among(Kind kind, std::initializer_list<Kind> kinds) { return std::ranges::count(kinds, kind) > 0; }
 
 /// The usual seconds from the start of a planned leave to each of its lines.
@@ -25,38 +27,16 @@ constexpr std::pair<Kind, double> kLeaveDelays[] = {{Kind::leaving, 0},
                                                     {Kind::removes_leaver, 3},
                                                     {Kind::exiting_unreachable, 7}};
 
-bool is_trouble(const Event& event) {
-  return is_among(event.kind, {Kind::unreachable, Kind::delayed, Kind::decision, Kind::instability,
-                               Kind::auto_downs, Kind::downs, Kind::removes, Kind::shuts_down,
-                               Kind::new_incarnation, Kind::quarantined, Kind::leaving, Kind::exiting,
-                               Kind::exits, Kind::removes_leaver, Kind::exiting_unreachable}) ||
-         is_among(event.kind, {Kind::expels, Kind::name_conflict, Kind::partitioned, Kind::partial_partition,
-                               Kind::minority, Kind::autoheal, Kind::cannot_connect}) ||
-         logs::is_lost_connection(event.kind) || !event.records.empty();
-}
-
-bool is_info(Kind kind) {
-  return is_among(kind, {Kind::reachable, Kind::ignores_gossip, Kind::resolver_starts, Kind::resolver_waits,
-                         Kind::downs, Kind::removes, Kind::shuts_down, Kind::starts, Kind::welcomed, Kind::up,
-                         Kind::stuck, Kind::leaving, Kind::exits, Kind::closed, Kind::node_up});
-}
-
 /// Calls `visit` with a reference to each node of an event.
 void for_each_node(auto& event, auto visit) {
   if (event.node != kNobody) visit(event.node);
   for (auto& peer : event.peers) visit(peer);
   for (auto& member : event.members) visit(member.node);
+  for (auto& member : event.indirect) visit(member);
   for (auto& record : event.records) {
     visit(record.first);
     visit(record.second);
   }
-}
-
-/// Lines of the transport can be about any address, such as a client's. Those of sharding name no member.
-bool is_beside_cluster(const Event& event) {
-  return logs::is_of_sharding(event.kind) ||
-         is_among(event.kind, {Kind::link_fails, Kind::refused, Kind::reset, Kind::quarantines,
-                               Kind::near_miss, Kind::cannot_connect});
 }
 
 /// Follows the members through the lines before the incident, and adds all that it names.
@@ -65,7 +45,7 @@ NodeSet members_of(const logs::Logs& logs, const Period& period) {
   bool has_list = false;
   for (const Event& event : logs.events) {
     if (event.time > period.until) break;
-    if (is_beside_cluster(event)) continue;
+    if (logs::is_beside_cluster(event.kind)) continue;
     const bool is_before = event.time < period.from;
     for_each_node(event, [&](NodeId node) { (is_before ? members : listed).insert(node); });
     has_list = has_list || (!is_before && !event.members.empty() &&
@@ -169,7 +149,7 @@ void add_logged_faults(Incident& incident) {
 void find_newcomers(const logs::Logs& logs, const std::map<NodeId, NodeId>& numbers, Incident& incident) {
   std::set<NodeId> named;
   for (const Event& event : logs.events) {
-    if (is_beside_cluster(event)) continue;
+    if (logs::is_beside_cluster(event.kind)) continue;
     const NodeId subject = is_among(event.kind, {Kind::starts, Kind::welcomed}) ? event.node
                            : is_among(event.kind, {Kind::joining, Kind::weakly_up, Kind::up})
                                ? event.peers.front()
@@ -179,7 +159,7 @@ void find_newcomers(const logs::Logs& logs, const std::map<NodeId, NodeId>& numb
                                                                           : event.kind == Kind::up      ? 2
                                                                                                         : 0);
     for_each_node(event, [&](NodeId node) { named.insert(node); });
-    if (is_info(event.kind) && numbers.contains(event.node))
+    if (logs::is_info(event.kind) && numbers.contains(event.node))
       incident.members[numbers.at(event.node).index()].has_info = true;
   }
 }
@@ -229,9 +209,19 @@ void find_refusals(const logs::Logs& logs, const std::map<NodeId, NodeId>& numbe
             "refusals are in the order of time");
 }
 
+/// A member that shuts down quarantines those that were downed with it. Their decisions are then effects.
+void remove_late_quarantines(std::vector<Observation>& observations) {
+  const std::vector<Observation> all = observations;
+  std::erase_if(observations, [&](const Observation& o) {
+    return o.decision == Decision::down_self_quarantined_by_remote &&
+           std::ranges::any_of(all, [&](const Observation& earlier) {
+             return is_downed_with_others(o.node, o.time, earlier.down, earlier.time);
+           });
+  });
+}
+
 /// Members that shut down together suspect and quarantine each other. That tells nothing about the fault.
 void remove_shutdown_noise(std::vector<Observation>& observations) {
-  constexpr double kLongestShutdown = 60;  // seconds
   std::map<NodeId, Observation> downed;
   std::erase_if(observations, [&](const Observation& o) {
     if (o.node == kNobody || o.is_record) return false;
@@ -247,10 +237,17 @@ void remove_shutdown_noise(std::vector<Observation>& observations) {
 
 }  // namespace
 
+bool is_downed_with_others(NodeId node, double time, const NodeSet& downed, double downed_at) {
+  constexpr double kClockDifference = 2;  // seconds
+  return downed.size() > 1 && contains(downed, node) && downed_at < time + kClockDifference &&
+         time < downed_at + kLongestShutdown;
+}
+
 void sift(std::vector<Observation>& observations) {
   constexpr double kBrief = 1.5;  // seconds
   constexpr double kOfRace = 0.25, kOfStorm = 0.05;
   remove_shutdown_noise(observations);
+  remove_late_quarantines(observations);
   std::map<std::pair<NodeId, NodeId>, Observation*> suspicions;
   double last_connection = -kBrief, last_expulsion = -kBrief;
   for (Observation& o : observations) {
@@ -283,22 +280,6 @@ NodeSet Incident::present(double time) const {
   return nodes;
 }
 
-std::vector<Period> troubled_periods(const std::vector<Event>& events) {
-  std::vector<Period> periods;
-  for (const Event& event : events) {
-    if (!event.has_time || is_beside_cluster(event)) continue;
-    // A late reunion belongs to the trouble before it.
-    const double patience = is_among(event.kind, {Kind::reachable, Kind::node_up, Kind::partitioned,
-                                                  Kind::auto_downs, Kind::downs})
-                                ? kLongestIncident
-                                : kQuietBetween;
-    if (!periods.empty() && event.onset() < periods.back().until + patience)
-      periods.back() = {std::min(periods.back().from, event.onset()), event.time};
-    else if (is_trouble(event)) periods.push_back({event.onset(), event.time});
-  }
-  return periods;
-}
-
 std::vector<Event> events_in(const std::vector<Event>& events, const Period& period) {
   return {std::ranges::lower_bound(events, period.from, {}, &Event::time),
           std::ranges::upper_bound(events, std::max(period.from, period.until), {}, &Event::time)};
@@ -325,9 +306,10 @@ Incident incident_in(const logs::Logs& logs, Period period, std::size_t least_me
     incident.period.until = std::clamp(active.back(), incident.period.until, period.until + kLinesAfter);
   }
   for (Event& event : events_in(logs.events, period)) {
-    if (is_beside_cluster(event)) continue;
+    if (logs::is_beside_cluster(event.kind)) continue;
     for_each_node(event, [&](NodeId& node) { node = numbers.at(node); });
     std::ranges::sort(event.peers);
+    std::ranges::sort(event.indirect);
     least_members = std::max<std::size_t>(least_members, event.member_count);
     incident.knows_size = incident.knows_size || event.member_count > 0 ||
                           (event.kind == Kind::stuck && !event.members.empty());

@@ -38,6 +38,9 @@ struct Observation {
   }
 };
 
+/// Whether a decision at `downed_at` has downed the node and others, shortly before a line at `time`.
+bool is_downed_with_others(NodeId node, double time, const NodeSet& downed, double downed_at);
+
 /// Removes what members log while they shut down, and sets the certainty. Requires the order of time.
 void sift(std::vector<Observation>& observations);
 
@@ -99,7 +102,8 @@ struct Incident {
 /// Only so much of an incident is compared with runs. Unit: seconds.
 inline constexpr double kLongestIncident = 3600, kQuietBetween = 300;
 
-/// Returns the periods of trouble. Trouble after kQuietBetween without events begins a new one.
+/// Returns the periods of trouble. A new one begins after the cluster was healthy, or after kQuietBetween
+/// without events.
 std::vector<Period> troubled_periods(const std::vector<logs::Event>& events);
 std::vector<logs::Event> events_in(const std::vector<logs::Event>& events, const Period& period);
 

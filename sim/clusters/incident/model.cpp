@@ -17,6 +17,10 @@ constexpr Text kNoSingletonLease{
 
 }  // namespace
 
+bool Model::watches_all(const Incident& incident) const {
+  return watchers ? incident.members.size() <= *watchers + 1 : incident.watches_all();
+}
+
 double Model::detection() const { return system->detection(parameters); }
 
 double Model::slack() const { return system->slack(parameters); }

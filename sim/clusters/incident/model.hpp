@@ -21,7 +21,11 @@ struct Model {
   bool has_singleton = false;
   /// The system of its incident. Never null.
   const System* system = &system_of(config::Product{});
+  /// The members that each member watches, if the settings give their number.
+  std::optional<std::size_t> watchers{};
 
+  /// Whether each member watches all others. Otherwise random ids decide who watches whom.
+  bool watches_all(const Incident& incident) const;
   /// The usual time from a fault to its first line, and by how much a line may be earlier or later. Unit:
   /// seconds.
   double detection() const;

@@ -2,15 +2,19 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/incident/system.hpp"
 
 namespace netsplit::incident {
 namespace {
 
 constexpr Text kSmallerSide{"the smaller side", "la parte minoritaria"},
-    kLargerSide{"the larger side", "la parte mayoritaria"}, kFirstSide{"side A", "la parte A"},
-    kSecondSide{"side B", "la parte B"}, kOtherMembers{"the other members", "los demás miembros"};
+    kLargerSide{"the larger side", "la parte mayoritaria"},
+    kOtherMembers{"the other members", "los demás miembros"};
+constexpr Text kLetteredSides[] = {
+    {"side A", "la parte A"}, {"side B", "la parte B"}, {"side C", "la parte C"}, {"side D", "la parte D"}};
 /// These replace two rows in which the sides say the same of each other.
 constexpr std::pair<Kind, Text> kMutualEvents[] = {
     {Kind::unreachable,
@@ -23,13 +27,13 @@ constexpr std::pair<Kind, Text> kMutualEvents[] = {
 
 /// The kinds that can be key events, the most telling first.
 constexpr Kind kKeyKinds[] = {
-    Kind::decision,        Kind::auto_downs,  Kind::partitioned,    Kind::name_conflict,
-    Kind::minority,        Kind::unreachable, Kind::timeout,        Kind::singleton_starts,
-    Kind::singleton_stops, Kind::delayed,     Kind::founds,         Kind::instability,
-    Kind::removes,         Kind::reachable,   Kind::lease_won,      Kind::lease_lost,
-    Kind::closed,          Kind::expels,      Kind::drops,          Kind::partial_partition,
-    Kind::autoheal,        Kind::terminates,  Kind::removes_leaver, Kind::node_up,
-    Kind::starts};
+    Kind::decision,          Kind::auto_downs,  Kind::partitioned, Kind::name_conflict,
+    Kind::minority,          Kind::unreachable, Kind::timeout,     Kind::singleton_starts,
+    Kind::singleton_stops,   Kind::delayed,     Kind::founds,      Kind::instability,
+    Kind::second_look,       Kind::removes,     Kind::reachable,   Kind::lease_won,
+    Kind::lease_lost,        Kind::closed,      Kind::expels,      Kind::drops,
+    Kind::partial_partition, Kind::autoheal,    Kind::terminates,  Kind::removes_leaver,
+    Kind::node_up,           Kind::starts};
 /// Without a decision, these show who was lost and why nobody acted.
 constexpr Kind kKindsWithoutDecision[] = {Kind::downs, Kind::shuts_down, Kind::stuck, Kind::quarantined};
 constexpr Kind kConnectionKinds[] = {Kind::refused, Kind::reset, Kind::link_fails, Kind::cannot_connect,
@@ -44,6 +48,58 @@ std::vector<Kind> kinds_to_show(const std::vector<logs::Event>& events, bool nee
     std::ranges::copy(kKindsWithoutDecision, std::back_inserter(kinds));
   if (!has(Kind::timeout) && !has(Kind::closed)) kinds.push_back(Kind::node_down);
   return kinds;
+}
+
+/// Members that shut down together quarantine and suspect each other.
+bool is_effect_of_shutdown(const logs::Event& line, const std::vector<logs::Event>& events) {
+  if (line.peers.empty() ||
+      (line.kind != Kind::unreachable && line.decision != Decision::down_self_quarantined_by_remote))
+    return false;
+  return std::ranges::any_of(events, [&](const logs::Event& e) {
+    const bool is_after = line.kind == Kind::decision || e.time < line.time;
+    return e.kind == Kind::decision && is_after &&
+           is_downed_with_others(line.peers.front(), line.time, e.peers, e.time);
+  });
+}
+
+/// Empty if there are too many, or if a name would stand for one member.
+logs::Sides lettered(const std::vector<NodeSet>& parts) {
+  logs::Sides sides;
+  for (const NodeSet& part : parts) {
+    if (parts.size() > std::size(kLetteredSides) || part.size() < 2) return {};
+    sides.push_back({part, kLetteredSides[sides.size()]});
+  }
+  return sides;
+}
+
+/// The members of a side find the other sides in several rounds, and each finds other members. Gives those
+/// lines one time and the same peers, so that they share a row.
+void join_rounds(std::vector<logs::Event>& events, const logs::Sides& sides) {
+  constexpr double kLongestRounds = 20;  // seconds
+  const auto side_of = [&](NodeId node) {
+    const auto side = std::ranges::find_if(sides, [&](const auto& one) { return contains(one.nodes, node); });
+    return side == sides.end() ? NodeSet{node} : side->nodes;
+  };
+  std::map<NodeSet, std::vector<logs::Event*>> rounds;
+  std::set<NodeSet> has_ended;
+  for (logs::Event& event : events) {
+    const NodeSet own = side_of(event.node);
+    if (event.kind == Kind::reachable) has_ended.insert(own);
+    if (sides.empty() || event.kind != Kind::unreachable || has_ended.contains(own) ||
+        contains(own, event.peers.front()))
+      continue;
+    if (auto& lines = rounds[own]; lines.empty() || event.time < lines.front()->time + kLongestRounds)
+      lines.push_back(&event);
+  }
+  for (const auto& [side, lines] : rounds) {
+    NodeSet peers;
+    for (const logs::Event* const line : lines) peers = set_union(peers, line->peers);
+    for (logs::Event* const line : lines) {
+      line->time = lines.front()->time;
+      line->peers = peers;
+    }
+  }
+  std::ranges::stable_sort(events, {}, &logs::Event::time);
 }
 
 void join_mutual_rows(std::vector<TimelineRow>& rows, const logs::Sides& sides) {
@@ -72,19 +128,22 @@ void join_mutual_rows(std::vector<TimelineRow>& rows, const logs::Sides& sides) 
 }  // namespace
 
 logs::Sides sides_of(const Explanation& explanation, const Incident& incident) {
+  if (const std::vector<NodeSet> parts = many_sides_of(explanation.ties.front().faults); !parts.empty())
+    return lettered(parts);
   const Fault first = std::ranges::min(explanation.ties.front().faults, {},
                                        [](const Fault& fault) { return fault.spans.front().start; });
   const NodeSet members = incident.present(first.spans.front().start),
                 others = set_difference(members, first.these);
-  // A partial cut has no two sides.
-  if (first.these.empty() || (!first.those.empty() && first.those != others)) return {};
+  const bool is_series = first.those.empty() && explanation.ties.front().faults.size() > 1;
+  // A partial cut has no two sides. Neither has a series of crashes.
+  if (first.these.empty() || is_series || (!first.those.empty() && first.those != others)) return {};
   const auto [fewer, more] =
       first.these.size() <= others.size() ? std::pair(first.these, others) : std::pair(others, first.these);
   if (fewer.size() < 2 || first.those.empty()) {
     const NodeSet& rest = first.those.empty() ? others : more;
     return rest.size() > 2 ? logs::Sides{{rest, kOtherMembers, true}} : logs::Sides{};
   }
-  if (fewer.size() == more.size()) return {{fewer, kFirstSide}, {more, kSecondSide}};
+  if (fewer.size() == more.size()) return lettered({fewer, more});
   return {{fewer, kSmallerSide}, {more, kLargerSide}};
 }
 
@@ -92,8 +151,10 @@ std::vector<TimelineRow> key_events(const std::vector<logs::Event>& events, cons
                                     const Naming& naming, bool needs_connections) {
   const std::vector<Kind> kinds = kinds_to_show(events, needs_connections);
   std::vector<logs::Event> chosen;
-  std::ranges::copy_if(events, std::back_inserter(chosen),
-                       [&](const logs::Event& e) { return std::ranges::count(kinds, e.kind) > 0; });
+  std::ranges::copy_if(events, std::back_inserter(chosen), [&](const logs::Event& e) {
+    return std::ranges::count(kinds, e.kind) > 0 && !is_effect_of_shutdown(e, events);
+  });
+  if (naming.names.size() > system_of(logs).logs.most_fully_watched) join_rounds(chosen, naming.sides);
   std::vector<TimelineRow> rows = timeline_of(chosen, logs, naming, true);
   join_mutual_rows(rows, naming.sides);
   // Each kind gets two rows, one for each side, before any kind gets a third.

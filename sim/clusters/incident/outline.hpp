@@ -12,7 +12,7 @@ namespace netsplit::incident {
 struct Outline {
   /// Empty, unless the first fault has a side with several members.
   logs::Sides sides{};
-  /// What the logs show of the harm.
+  /// What the logs show of the harm, without Replay::facts.
   std::vector<UserText> harms{};
   /// In the order of time. At most kMostKeyEvents.
   std::vector<TimelineRow> events{};

@@ -8,11 +8,10 @@
 #include "sim/clusters/incident/fit.hpp"
 #include "sim/clusters/incident/scenario.hpp"
 #include "sim/clusters/incident/system.hpp"
+#include "sim/clusters/incident/waves.hpp"
 
 namespace netsplit::incident {
 namespace {
-
-using Wave = std::vector<Observation>;
 
 /// The time from the end of a fault to the line that shows it. Unit: seconds.
 constexpr double kReconnectLead = 0.6;
@@ -20,52 +19,6 @@ constexpr double kReconnectLead = 0.6;
 constexpr double kResetLead = 0.1;
 /// A node that connects again sooner has not restarted. Unit: seconds.
 constexpr double kQuickestRestart = 0.5;
-
-/// Returns the suspicions, each with the probable start of its fault as its time.
-Wave onsets_of(const std::vector<Observation>& observations, const Incident& incident, const Model& model) {
-  Wave onsets;
-  for (Observation o : observations) {
-    if (!o.is_suspicion()) continue;
-    // The peer has closed this connection because of an earlier fault.
-    if (o.kind == Kind::closed && std::ranges::any_of(incident.seen, [&](const Observation& own) {
-          return own.time <= o.time &&
-                 ((own.kind == Kind::timeout && own.node == o.peer && own.peer == o.node) ||
-                  (own.kind == Kind::expels &&
-                   std::minmax(own.node, own.peer) == std::minmax(o.node, o.peer)));
-        }))
-      continue;
-    if (o.is_record) {
-      const auto related = std::ranges::find_if(observations, [&](const Observation& own) {
-        return own.is_suspicion() && !own.is_record &&
-               (own.peer == o.peer || (own.peer == o.node && own.node == o.peer));
-      });
-      o.time = related != observations.end()
-                   ? related->time
-                   : o.time - (incident.events[o.event].kind == Kind::stuck ? 20 : model.patience()) - 0.5;
-    }
-    if (o.kind != Kind::closed) o.time -= model.detection();
-    onsets.push_back(o);
-  }
-  // Without any suspicion, a downing shows who was lost.
-  const bool has_suspicions = !onsets.empty();
-  for (const Observation& o : observations) {
-    if (has_suspicions || (o.kind != Kind::decision && o.kind != Kind::auto_downs)) continue;
-    for (const NodeId peer : o.kind == Kind::decision ? o.down : NodeSet{o.peer})
-      onsets.push_back(
-          {Kind::unreachable, o.time - model.detection() - model.patience() - 0.5, kNobody, peer});
-  }
-  std::ranges::stable_sort(onsets, {}, &Observation::time);
-  return onsets;
-}
-
-std::vector<Wave> waves_of(const Wave& onsets, const Model& model) {
-  std::vector<Wave> waves;
-  for (const Observation& o : onsets) {
-    if (waves.empty() || o.time > waves.back().front().time + 1.8 * model.slack()) waves.emplace_back();
-    waves.back().push_back(o);
-  }
-  return waves;
-}
 
 /// Puts each member on the other side than those that it suspects, and returns the smaller side.
 NodeSet smaller_side(const Wave& wave) {
@@ -89,6 +42,20 @@ NodeSet smaller_side(const Wave& wave) {
   return side;
 }
 
+/// Counts the suspicions in which one member loses most others at the same time, or they lose it. Random loss
+/// hits each link at a time of its own.
+std::size_t unanimous_onsets(const std::vector<Wave>& waves, const Incident& incident) {
+  const auto writers = std::ranges::count(incident.members, true, &IncidentMember::has_log);
+  const auto most = std::clamp<std::ptrdiff_t>(writers - 1, 2, 4);
+  std::size_t count = 0;
+  for (const Wave& wave : waves)
+    for (const Observation& o : wave)
+      if (std::ranges::count(wave, o.peer, &Observation::peer) >= most ||
+          std::ranges::count(wave, o.node, &Observation::node) >= most)
+        ++count;
+  return count;
+}
+
 class Proposer {
  public:
   Proposer(const Incident& incident, const Model& model)
@@ -106,7 +73,7 @@ class Proposer {
       add_reset(wave.front());
     std::set<NodeSet> choices;
     // In a large cluster, each member watches only some others, so no single one names a whole side.
-    const bool is_partly_watched = !incident_.watches_all();
+    const bool is_partly_watched = !model_.watches_all(incident_);
     for (const auto& [observer, lost] : by_observer)
       if (!is_partly_watched || observer == kNobody || choices.empty()) choices.insert(lost);
     if (const NodeSet side = smaller_side(wave); is_partly_watched && !side.empty()) choices.insert(side);
@@ -313,12 +280,14 @@ Faults loss_proposals(const Incident& incident, const Model& model) {
   }();
   // One log cannot tell its own links from the whole network.
   const bool has_one_log = std::ranges::count(incident.members, true, &IncidentMember::has_log) == 1;
+  const bool is_irregular = 2 * unanimous_onsets(waves_of(onsets, model), incident) < onsets.size();
   Faults faults;
   for (const int percent : {20, 35, 50, 65}) {
     for (const NodeId hub : hubs)
       faults.push_back({FaultKind::loss, {hub}, set_difference(all, {hub}), {span}, percent});
     if (hubs.size() == 2) faults.push_back({FaultKind::loss, {hubs.front()}, {hubs.back()}, {span}, percent});
-    if (hubs.empty() || has_one_log) faults.push_back({FaultKind::loss, all, all, {span}, percent});
+    if ((hubs.empty() && is_irregular) || has_one_log)
+      faults.push_back({FaultKind::loss, all, all, {span}, percent});
   }
   return faults;
 }

@@ -15,6 +15,10 @@ Faults proposals_for(const std::vector<Observation>& unexplained, const Incident
 /// Returns the faults that could cause the same wave as this one.
 Faults rivals_of(const Fault& fault, const Incident& incident, const Model& model);
 
+/// Reads the waves one after the other as crashes and as cuts between two or more sides. Returns that series
+/// with each direction of its cuts. Empty unless it has several faults.
+std::vector<Faults> series_proposals(const Incident& incident, const Model& model);
+
 /// Returns packet loss at several rates, if suspicions come and go irregularly.
 Faults loss_proposals(const Incident& incident, const Model& model);
 

@@ -1,13 +1,9 @@
 #include "sim/clusters/incident/replay.hpp"
 
-#include <fmt/ranges.h>
 #include <algorithm>
 #include <cmath>
 #include <iterator>
 
-#include "sim/base/invariant.hpp"
-#include "sim/base/parse_number.hpp"
-#include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/incident/evidence.hpp"
 #include "sim/clusters/incident/system.hpp"
@@ -19,13 +15,6 @@
 namespace netsplit::incident {
 namespace {
 
-constexpr Text kNotATime{"{} is not a time", "{} no es una hora"};
-constexpr Text kNotATimeHint{
-    "write 02:10, 02:10:38 or 2026-03-14T02:10:38, by the clock of the timeline",
-    "escriba 02:10, 02:10:38 o 2026-03-14T02:10:38, según el reloj de la cronología"};
-constexpr Text kClockForm{"write NODE=TIME, such as shop-2=1h or shop-2=-7s",
-                          "escriba NODO=TIEMPO, como shop-2=1h o shop-2=-7s"};
-constexpr Text kMemberCount{"write a whole number of at most {}", "escriba un número entero no mayor que {}"};
 constexpr Text kNoSuchLog{"there is no log of {}. The nodes with a log are {}",
                           "no hay ningún registro de {}. Los nodos con registro son {}"};
 constexpr Text kEndedEarly{"the incident begins only at {}", "el incidente no empieza hasta las {}"};
@@ -70,23 +59,6 @@ std::vector<UserText> missing_logs(const logs::Logs& logs, std::size_t members) 
   return gaps;
 }
 
-/// Nothing for an empty text.
-std::optional<logs::Timestamp> typed_time(Field field, const std::string& text,
-                                          const config::FieldNames& names) {
-  const auto stamp = logs::first_timestamp(std::ranges::count(text, ':') == 1 ? text + ":00" : text);
-  if (!stamp && !text.empty()) throw names.error(field, say(kNotATime, shown(text)), say(kNotATimeHint));
-  return stamp;
-}
-
-std::pair<std::string, double> typed_clock(const std::string& text, const config::FieldNames& names) {
-  const std::size_t equals = text.rfind('=');
-  const std::string time = text.substr(equals + 1);
-  const auto read = parse_quantity(time.substr(time.starts_with('+') ? 1 : 0), {Unit::duration, true});
-  if (equals == std::string::npos || !std::holds_alternative<Quantity>(read))
-    throw names.error(Field::clock, say(kClockForm));
-  return {text.substr(0, equals), advice::in_seconds(duration_of(std::get<Quantity>(read)))};
-}
-
 /// A time without a date is the nearest one to `near`.
 std::optional<double> time_in_logs(const std::optional<logs::Timestamp>& stamp, double near, bool has_dates) {
   if (!stamp) return {};
@@ -110,28 +82,10 @@ logs::ClockOffsets given_clocks(const ReplayRequest& request, const logs::Logs& 
   return offsets;
 }
 
-BadInput refusal_of(const logs::UnreadProduct& product, const config::FieldNames& names) {
-  constexpr Text kUnread{"these are logs of {}, which netsplit does not read",
-                         "estos registros son de {}, y netsplit no los lee"};
-  constexpr Text kByCommand{
-      "to simulate the incident, add its faults to a copy of the recipe: `new scenario incident --template {}`",
-      "para simular el incidente, añada sus fallos a una copia de la receta: `new scenario incidente --template {}`"};
-  constexpr Text kByEditor{"to simulate the incident, build a scenario from the recipe {}, and add its faults",
-                           "para simular el incidente, construya un escenario con la receta {} y añada sus fallos"};
-  constexpr Text kReviewCommand{"{}. To test the settings, use `review {}`",
-                                "{}. Para probar los ajustes, use `review {}`"},
-      kReviewFile{"{}. To test the settings, open {}", "{}. Para probar los ajustes, abra {}"};
-  const bool has_commands = names.is_command_line();
-  const UserText hint = say(has_commands ? kByCommand : kByEditor, product.recipe);
-  return {has_commands ? "replay" : "", say(kUnread, product.name),
-          product.settings.empty() ? hint
-                                   : say(has_commands ? kReviewCommand : kReviewFile, hint, product.settings)};
-}
-
 class Replayer {
  public:
-  Replayer(logs::Logs logs, const ReplayRequest& request, Runner& runner)
-      : logs_(std::move(logs)), request_(request), runner_(runner) {}
+  Replayer(logs::Logs logs, const ReplayRequest& request, Runner& runner, const ChangeComparer& compare)
+      : logs_(std::move(logs)), request_(request), runner_(runner), compare_(compare) {}
 
   Replay run() {
     if (request_.settings && system_of(request_.settings->product).family != system_of(logs_).family &&
@@ -152,6 +106,7 @@ class Replayer {
       throw request_.names.error(Field::ended, say(kEndedEarly, logs::clock_text(period->from)));
     if (period) infer(*period, ended);
     else judge_calm_logs();
+    add_state();
     add_harm(period);
     std::ranges::copy(source_sentences(logs_, request_.has_details, request_.names),
                       std::back_inserter(replay_.assumed));
@@ -160,6 +115,7 @@ class Replayer {
     if (logs_.unknown_warnings > 0) replay_.first_unknown = place_of(logs_.first_unknown, logs_);
     write_timeline();
     write_outline(period);
+    replay_.outcome.insert(replay_.outcome.end(), replay_.facts.begin(), replay_.facts.end());
     replay_.lines = logs_.lines;
     replay_.runs = runner_.runs();
     return std::move(replay_);
@@ -185,8 +141,19 @@ class Replayer {
     }
   }
 
-  void add_harm(const std::optional<Period>& period) {
+  void add_state() {
     replay_.singletons = singleton_runs(logs_);
+    const EndState& state = replay_.state =
+        end_state(logs_, replay_.singletons, request_.until ? std::optional(shown_.until) : std::nullopt);
+    replay_.state_text = state_text(state, logs_, request_.is_excerpt || logs_.lacks_lines);
+    // A healthy member logs nothing, so its singleton outlasts its last line.
+    for (SingletonRun& run : replay_.singletons)
+      if (run.is_open && state.runs(run.host))
+        run.period.until = std::max(run.period.until, logs_.events.back().time) + kQuietBetween;
+  }
+
+  void add_harm(const std::optional<Period>& period) {
+    if (period) replay_.facts = proven_facts(events_in(logs_.events, *period), replay_.state, logs_);
     if (UserText harm = period ? singleton_harm(replay_.singletons, *period, singleton_doubt(logs_, *period))
                                : UserText{};
         !harm.empty())
@@ -225,6 +192,7 @@ class Replayer {
                 std::min(shown_.until, period.until + kQuietBetween)};
     replay_.outcome = logged_outcome(events_in(logs_.events, period), {names_in(logs_)});
     logged_harms_ = replay_.outcome.size();
+    if (std::next(chosen) != periods.end()) next_incident_ = std::next(chosen)->from;
     periods.erase(chosen);
     replay_.others = std::move(periods);
     return period;
@@ -234,6 +202,11 @@ class Replayer {
     Incident incident = incident_in(logs_, period, request_.nodes);
     incident.is_excerpt = incident.is_excerpt || request_.is_excerpt || logs_.lacks_lines;
     incident.period.until = std::min(incident.period.until, shown_.until);
+    // The fault of the next incident begins some seconds before its first line.
+    constexpr double kUnnoticed = 10;
+    if (next_incident_)
+      incident.period.until = std::clamp(
+          *next_incident_ - kUnnoticed, std::min(period.until, incident.period.until), incident.period.until);
     return incident;
   }
   Found search_in(const Incident& incident) {
@@ -281,11 +254,13 @@ class Replayer {
         (has_harm || std::ranges::any_of(incident.seen, &Observation::is_suspicion))) {
       replay_.what_if = what_if(incident, found.ties, ended, runner_);
       replay_.withholds_advice = replay_.what_if.empty();
+      replay_.better = best_change(replay_.what_if, incident, compare_);
     }
     if (found.ties.empty() && found.closest)
       replay_.closest = explain_ties({*found.closest}, incident, logs_, runner_).all.front();
-    for (const Fault& fault : found.ties.empty() ? incident.logged : Faults{})
-      replay_.outcome.push_back(say(kLinesState, fault_text(fault, incident.names), spans_text(fault)));
+    for (const Fault& fault : incident.logged)
+      if (found.ties.empty() && fault.kind == FaultKind::leave)
+        replay_.outcome.push_back(say(kLinesState, fault_text(fault, incident.names), spans_text(fault)));
     add_assumptions(found);
   }
 
@@ -365,8 +340,10 @@ class Replayer {
   logs::Logs logs_;
   const ReplayRequest& request_;
   Runner& runner_;
+  const ChangeComparer& compare_;
   Replay replay_;
   Period shown_;
+  std::optional<double> next_incident_;
   /// So many sentences at the start of Replay::outcome come from logged_outcome().
   std::size_t logged_harms_ = 0;
   bool is_whole_ = true;
@@ -374,48 +351,8 @@ class Replayer {
 
 }  // namespace
 
-void ReplayRequest::set(Field field, const std::string& text) {
-  switch (field) {
-    case Field::from: from = typed_time(field, text, names); break;
-    case Field::until: until = typed_time(field, text, names); break;
-    case Field::ended: ended = typed_time(field, text, names); break;
-    case Field::clock: clocks.push_back(typed_clock(text, names)); break;
-    case Field::excerpt: is_excerpt = true; break;
-    case Field::details: has_details = true; break;
-    default:
-      INVARIANT(field == Field::nodes, "the field describes logs");
-      nodes = parse_number<std::size_t>(text).value_or(clusters::kMostModelled + 1);
-      if (nodes > clusters::kMostModelled)
-        throw names.error(field, say(kMemberCount, clusters::kMostModelled));
-  }
-}
-
-Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner) {
-  return Replayer(std::move(logs), request, runner).run();
-}
-
-void check_logs(logs::Logs& logs, const logs::LogFiles& files, const ReplayRequest& request) {
-  constexpr Text kReplayNoLines{
-      "no line is a known message of an Akka, Pekko, Akka.NET or Erlang cluster ({0} {0:line|lines} read)",
-      "ninguna línea es un mensaje conocido de un clúster de Akka, Pekko, Akka.NET o Erlang ({0} {0:línea leída|líneas leídas})"};
-  constexpr Text kReplayNoLinesHint{
-      "docs/reference/replay.md lists the messages. For a settings file, use `review`",
-      "docs/reference/replay.md enumera los mensajes. Para un archivo de ajustes, use `review`"};
-  constexpr Text kChooseOtherFiles{
-      "choose the logs of such a cluster, or a settings file such as application.conf, vm.args, patroni.yml or redis.conf",
-      "elija los registros de uno de esos clústeres, o un archivo de ajustes como application.conf, vm.args, patroni.yml o redis.conf"};
-  constexpr Text kReplaySettings{"The cluster ran with the settings in {}.",
-                                 "El clúster usaba los ajustes de {}."};
-  constexpr Text kReplayOwnProvider{
-      "netsplit does not model this downing provider. The runs repeat its downings from the logs.",
-      "netsplit no modela este proveedor de bajas. Las ejecuciones repiten las bajas de los registros."};
-  if (logs.events.empty() && logs.unread_product) throw refusal_of(*logs.unread_product, request.names);
-  if (const bool has_commands = request.names.is_command_line(); logs.events.empty() && logs.nodes.empty())
-    throw BadInput(has_commands ? "replay" : "", say(kReplayNoLines, logs.lines),
-                   say(has_commands ? kReplayNoLinesHint : kChooseOtherFiles));
-  if (request.settings)
-    logs.assumed.push_back(say(kReplaySettings, fmt::format("{}", fmt::join(files.settings, ", "))));
-  if (request.settings && request.settings->unsupported) logs.assumed.push_back(say(kReplayOwnProvider));
+Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner, const ChangeComparer& compare) {
+  return Replayer(std::move(logs), request, runner, compare).run();
 }
 
 }  // namespace netsplit::incident

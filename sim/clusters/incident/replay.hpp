@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/clusters/incident/end_state.hpp"
 #include "sim/clusters/incident/outline.hpp"
 #include "sim/clusters/incident/what_if.hpp"
 #include "sim/clusters/logs/read_logs.hpp"
@@ -73,6 +74,12 @@ struct Replay {
   std::uint64_t unknown_warnings = 0;
   std::string first_unknown{};
   config::FieldNames names{};
+  /// The state at the end of the logs, whichever incident was chosen.
+  EndState state{};
+  StateText state_text{};
+  /// The stalls, foundings and decisions that single lines prove. `outcome` ends with them.
+  std::vector<UserText> facts{};
+  std::optional<BetterChange> better{};
 
   /// The first explanation, the closest one, or null.
   const Explanation* best() const {
@@ -84,7 +91,9 @@ struct Replay {
 void check_logs(logs::Logs& logs, const logs::LogFiles& files, const ReplayRequest& request);
 
 /// Requires logs whose clocks are not aligned yet. Throws BadInput for a wrong time or node in the request.
-Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner);
+/// Without `compare`, a change has no table.
+Replay replay(logs::Logs logs, const ReplayRequest& request, Runner& runner,
+              const ChangeComparer& compare = {});
 
 /// Without details, it has the outline and the best other setting. With them, it has every row and setting.
 std::string replay_text(const Replay& replay, bool has_details, Language language, bool colour);

@@ -79,6 +79,43 @@ Json what_if_json(const Replay& replay) {
   return all;
 }
 
+Json state_json(const Replay& replay, Language language) {
+  const EndState& state = replay.state;
+  if (state.empty()) return {};
+  const auto names = [&](const NodeSet& nodes) {
+    Json all = Json::array();
+    for (const NodeId node : nodes) all.push(printable(state.names[node.index()]));
+    return all;
+  };
+  Json clusters = Json::array(), unreachable = Json::array(), unknown = Json::array();
+  for (const RunningCluster& cluster : state.clusters) {
+    NodeSet hosts;
+    for (const auto& singleton : cluster.singletons) hosts = set_union(hosts, singleton.second);
+    clusters.push({{"members", names(cluster.members)},
+                   {"singletons-on", state.shows_singletons ? names(hosts) : Json()},
+                   {"founded", cluster.founding ? time_json(cluster.founding->time, replay) : Json()}});
+  }
+  for (const OpenSuspicion& one : state.suspicions)
+    unreachable.push({{"from", names(one.observers)}, {"nodes", names(one.subjects)}});
+  for (const UnknownNode& one : state.unknown)
+    unknown.push({{"name", printable(state.names[one.node.index()])},
+                  {"is-lost", one.is_lost},
+                  {"last-line", time_json(one.last_line, replay)},
+                  {"had-singleton", one.had_singleton}});
+  return {{"says", printable(replay.state_text.headline.in(language))},
+          {"clusters", clusters},
+          {"unreachable", unreachable},
+          {"stopped", names(state.stopped)},
+          {"joining", names(state.joining)},
+          {"unknown", unknown}};
+}
+
+Json better_json(const Replay& replay) {
+  if (!replay.better) return {};
+  return {{"change", replay.what_if[replay.better->table].rows[replay.better->row].change},
+          {"is-rejected", replay.better->is_rejected}};
+}
+
 }  // namespace
 
 Json replay_json(const Replay& replay, Language language) {
@@ -100,6 +137,7 @@ Json replay_json(const Replay& replay, Language language) {
   const auto deciding = replay.explanations.deciding_log;
   return {{"format", 1},
           {"finding", kReplayFindings[static_cast<std::size_t>(replay.finding)]},
+          {"state", state_json(replay, language)},
           {"outcome", config::texts_in(replay.outcome, language)},
           {"members", members},
           {"timeline", timeline},
@@ -109,6 +147,7 @@ Json replay_json(const Replay& replay, Language language) {
           {"unknown-warnings", replay.unknown_warnings},
           {"deciding-log", deciding ? Json(printable(incident.names[deciding->index()])) : Json()},
           {"what-if", what_if_json(replay)},
+          {"better", better_json(replay)},
           {"other-incidents", others},
           {"assumed", config::texts_in(replay.assumed, language)},
           {"lines", replay.lines},

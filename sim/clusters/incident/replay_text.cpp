@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/page/costs.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/settings_text.hpp"
 #include "sim/clusters/incident/wording.hpp"
@@ -23,11 +24,13 @@ class ReplayText {
         page_(colour) {}
 
   std::string write() {
+    state();
     opening();
     if (!has_details_) rows(replay_.outline.events);
     block(advice::as_paragraph(words_.remarks(has_details_)));
     for (const TitledList& one : words_.differences()) list(one);
     block(words_.best_settings());
+    costs();
     const std::vector<std::string> assumed = config::texts_in(replay_.assumed, language_);
     if (has_details_) {
       timeline();
@@ -72,14 +75,27 @@ class ReplayText {
     if (kept < all.size()) page_.line("  " + words_.in(kMoreRows, all.size() - kept));
   }
 
-  void harms() {
-    for (const UserText& harm : replay_.outline.harms) paragraph(harm.in(language_), Ink::bold);
+  void state() {
+    const StateText& state = replay_.state_text;
+    if (state.headline.empty()) return;
+    paragraph(state.headline.in(language_), Ink::bold);
+    for (const UserText& cluster : state.clusters) page_.wrapped("  " + printable(cluster.in(language_)), 4);
+    paragraph(advice::as_paragraph(config::texts_in(state.notes, language_)));
+    page_.line("");
   }
 
+  void costs() {
+    const std::string table = advice::costs_text(words_.costs(), has_details_, language_);
+    if (table.empty()) return;
+    page_.line("");
+    page_.line(table.substr(0, table.size() - 1));
+  }
+
+  /// The lines prove the facts and the harms, so they come before any explanation.
   void opening() {
     const bool has_ties = replay_.explanations.all.size() > 1;
-    // Without an explanation, the harm is the main fact.
-    if (replay_.best() == nullptr) harms();
+    for (const UserText& fact : replay_.facts) paragraph(fact.in(language_));
+    for (const UserText& harm : replay_.outline.harms) paragraph(harm.in(language_));
     paragraph(words_.finding(), Ink::bold);
     if (has_ties) {
       numbered([&](const Explanation& one) { return words_.explanation(one); });
@@ -87,7 +103,6 @@ class ReplayText {
       if (replay_.explanations.deciding_log)
         numbered([&](const Explanation& one) { return printable(one.sign.in(language_)); });
     }
-    if (replay_.best() != nullptr) harms();
     for (const std::string& hint : words_.hints()) paragraph(hint);
     for (const auto& [side, members] : words_.sides()) page_.wrapped(words_.in(kSideHas, side, members), 4);
   }

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "sim/clusters/address.hpp"
 #include "sim/clusters/incident/proposals.hpp"
 #include "sim/clusters/incident/scenario.hpp"
 #include "sim/clusters/incident/system.hpp"
@@ -12,8 +13,8 @@ namespace netsplit::incident {
 namespace {
 
 // Costs are in lines that differ.
-constexpr double kCostOfFault = 1.5, kCostOfRepeat = 0.6, kCostOfGuess = 0.4, kTie = 1.2, kPerfect = 0.2,
-                 kImpossible = 1e9;
+constexpr double kCostOfFault = 1.5, kCostOfRepeat = 0.6, kCostOfGuess = 0.4, kCostOfLocalCut = 0.8,
+                 kTie = 1.2, kPerfect = 0.2, kImpossible = 1e9;
 constexpr std::uint64_t kSearchWork = 12'000'000, kWorkOfPair = 8000;  // simulated events
 
 /// Whether the others already have the fault, or have stopped one of its nodes at that time.
@@ -47,6 +48,10 @@ class BeamSearch {
     for (const Fault& loss : loss_proposals(incident_, model_))
       lossy.emplace_back(incident_.logged).push_back(loss);
     lossy = ranked(lossy, 6, kWidest);
+    const std::vector<Faults> series = depth > 1 ? best_series() : std::vector<Faults>{};
+    // Only fewer faults can beat a series that fits. with_rivals() finds its ties.
+    if (!series.empty() && !leaves_room(tried_.at(series.front()).best.fit))
+      depth = std::min(depth, series.front().size() - incident_.logged.size() - 1);
     std::vector<Faults> beam = narrow({incident_.logged}), all = beam;
     for (std::size_t level = 0;
          level < depth && !beam.empty() && (level == 0 || leaves_room(tried_.at(all.front()).best.fit));
@@ -59,6 +64,7 @@ class BeamSearch {
       all = ranked(set_union(sorted(all), sorted(beam)), 1, kWidest);
       beam.resize(std::min<std::size_t>(beam.size(), 6));
     }
+    all = ranked(set_union(sorted(all), sorted(series)), 1, kWidest);
     // A tie must not be lost to a few unlucky seeds.
     const double bound = cost_of(all.front()) + 8;
     std::erase_if(all, [&](const Faults& faults) { return cost_of(faults) > bound; });
@@ -86,12 +92,32 @@ class BeamSearch {
   }
   double cost_of(const Faults& faults) const { return tried_.at(faults).best.cost; }
 
+  std::vector<Faults> best_series() {
+    std::vector<Faults> all = series_proposals(incident_, model_);
+    for (Faults& faults : all)
+      faults.insert(faults.begin(), incident_.logged.begin(), incident_.logged.end());
+    return narrow(all);
+  }
+
+  /// Whether the fault cuts a link between two processes on one host.
+  bool cuts_within_host(const Fault& fault) const {
+    const auto host_of = [&](NodeId node) {
+      return clusters::parse_address(incident_.members[node.index()].address)
+          .value_or(clusters::HostPort{})
+          .host;
+    };
+    return fault.is_cut() && std::ranges::any_of(fault.these, [&](NodeId one) {
+             return !host_of(one).empty() && std::ranges::count(fault.those, host_of(one), host_of) > 0;
+           });
+  }
+
   double complexity(const Faults& faults) const {
     double cost = 0;
     for (std::size_t f = incident_.logged.size(); f < faults.size(); ++f)
       cost += kCostOfFault + 0.05 * static_cast<int>(faults[f].kind) +
               kCostOfRepeat * static_cast<double>(faults[f].spans.size() - 1) +
-              (faults[f].spans.back().is_end_guessed ? kCostOfGuess : 0);
+              (faults[f].spans.back().is_end_guessed ? kCostOfGuess : 0) +
+              (cuts_within_host(faults[f]) ? kCostOfLocalCut : 0);
     return cost;
   }
 

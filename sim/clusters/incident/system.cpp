@@ -4,7 +4,6 @@
 
 #include <cmath>
 
-#include "sim/base/say.hpp"
 #include "sim/clusters/config/changes.hpp"
 
 namespace netsplit::incident {
@@ -23,9 +22,8 @@ std::vector<OtherSettings> with_longer(const config::Parameters& own, const Long
   std::vector<OtherSettings> all;
   for (const double seconds : timeout.wanted) {
     if (seconds <= timeout.now || seconds > kLongestTimeout) continue;
-    const double rounded = 5 * std::ceil(seconds / 5);
-    all.push_back({config::with_value(own, timeout.parameter, fmt::format("{}s", rounded)),
-                   say(timeout.price, fmt::format("{:g} s", rounded - timeout.now))});
+    all.push_back(
+        {config::with_value(own, timeout.parameter, fmt::format("{}s", 5 * std::ceil(seconds / 5)))});
   }
   return all;
 }

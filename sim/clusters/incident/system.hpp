@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/clusters/incident/end_state.hpp"
 #include "sim/clusters/incident/scenario.hpp"
 #include "sim/clusters/incident/what_if.hpp"
 
@@ -79,6 +80,9 @@ struct System {
   /// See Model::detection() and Model::slack().
   double (*detection)(const config::Parameters& parameters);
   double (*slack)(const config::Parameters& parameters);
+  /// Follows the nodes through `events`, which have a time up to `until` and a writer. It fills the clusters,
+  /// the nodes outside of them, and the notes.
+  EndState (*end_state)(const std::vector<logs::Event>& events, const logs::Logs& logs, double until);
   /// Completes `known` from the logs, as models_for() describes.
   std::vector<Model> (*models)(Model known, const Incident& incident, const logs::Logs& logs,
                                const std::optional<config::Settings>& settings);
@@ -108,8 +112,6 @@ struct LongerTimeout {
   const char* parameter;
   double now;
   std::set<double> wanted;
-  /// Its gap is the added time.
-  Text price;
 };
 inline constexpr double kLongestTimeout = 180;  // seconds
 

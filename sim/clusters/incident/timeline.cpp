@@ -160,13 +160,16 @@ std::vector<SingletonRun> singleton_runs(const logs::Logs& logs) {
     // A log can begin after the start of its singleton.
     if ((starts && !own.contains(event.singleton)) || (stops && !latest.contains(key))) {
       latest[key] = runs.size();
-      runs.push_back(
-          {event.singleton, logs.nodes[event.node.index()].name, {starts ? event.time : 0, event.time}});
+      runs.push_back({.singleton = event.singleton,
+                      .node = logs.nodes[event.node.index()].name,
+                      .period = {starts ? event.time : 0, event.time},
+                      .host = event.node});
     }
     // An instance can end long after it was told to.
     if (starts || stops) own[event.singleton] = latest[key];
     // A restart does not show when the old process ended.
-    const bool restarts = event.kind == Kind::starts || event.kind == Kind::welcomed;
+    const bool restarts =
+        event.kind == Kind::starts || event.kind == Kind::founds || event.kind == Kind::welcomed;
     std::erase_if(own, [&](const auto& one) {
       SingletonRun& run = runs[one.second];
       run.has_stopped = stops_all || (stops && one.first == event.singleton);
@@ -175,10 +178,12 @@ std::vector<SingletonRun> singleton_runs(const logs::Logs& logs) {
     });
   }
   for (const auto& [node, own] : open)
-    for (const auto& one : own)
+    for (const auto& one : own) {
+      SingletonRun& run = runs[one.second];
+      run.is_open = true;
       if (const logs::LogNode& writer = logs.nodes[node.index()]; !writer.active.empty())
-        runs[one.second].period.until =
-            std::max(runs[one.second].period.until, writer.active.back() - writer.ahead);
+        run.period.until = std::max(run.period.until, writer.active.back() - writer.ahead);
+    }
   std::ranges::stable_sort(runs, {}, [](const SingletonRun& run) { return run.period.from; });
   return runs;
 }

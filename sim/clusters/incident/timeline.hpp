@@ -40,12 +40,16 @@ std::vector<TimelineRow> timeline_of(const std::vector<logs::Event>& events, con
 /// Returns the downings and the signs of a split brain that the lines state.
 std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, const Naming& naming);
 
-/// The time in which a node ran a singleton. Without a line for its end, it ends with the node's last line.
+/// The time in which a node ran a singleton. Without a line for its end, singleton_runs() ends it with the
+/// node's last line.
 struct SingletonRun {
   std::uint64_t singleton = 0;
   std::string node;
   Period period;
   bool has_stopped = false;
+  /// The node in the logs. `is_open`: no line shows a stop of the singleton, or a new start of the node.
+  NodeId host = kNobody;
+  bool is_open = false;
 };
 
 /// In the order of their starts.

@@ -89,10 +89,14 @@ WhatIf try_settings(const OtherSettings& other, const Incident& incident, const 
     RunEnding ending;
     const auto run = runner.run(scenario, writer.zero(), &ending);
     if (!run) continue;
-    ++row.endings[system.outcome(*run, ending, incident.members.size())];
+    const Outcome outcome = system.outcome(*run, ending, incident.members.size());
+    ++row.endings[outcome];
+    Outcome& worst = row.worst_by_tie[r % ties.size()];
+    worst = {std::max(worst.ending, outcome.ending), std::max(worst.lost, outcome.lost)};
     repeating += repeats_losses(*run, incident, model) ? 1U : 0U;
   }
   row.price = other.price;
+  row.parameters = parameters;
   row.repeats_logs = 2 * repeating > runs;
   return row;
 }

@@ -2,12 +2,13 @@
 // Repeats an incident with other settings.
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "sim/clusters/advice/outcomes.hpp"
+#include "sim/clusters/advice/rule.hpp"
 #include "sim/clusters/config/procedure.hpp"
 #include "sim/clusters/incident/search.hpp"
 
@@ -28,10 +29,13 @@ struct WhatIf {
   std::map<Outcome, std::size_t> endings;
   /// In most runs, the members with a log report the same losses as in the logs.
   bool repeats_logs = false;
-  /// What the change costs in other faults. Empty for a change that has no general price.
+  /// A cost or a need of the change that no run shows. May be empty.
   UserText price{};
   /// What the change needs on a running cluster. Empty if its keys declare no steps.
   std::optional<config::Rollout> rollout{};
+  config::Parameters parameters{};
+  /// By tie that has run: its worst ending, and its most losses.
+  std::map<std::size_t, Outcome> worst_by_tie{};
 };
 
 /// The answers under one assumption about the faults whose end is unknown.
@@ -46,5 +50,27 @@ struct WhatIfTable {
 /// It leaves out a table if the unchanged settings do not repeat the logs.
 std::vector<WhatIfTable> what_if(const Incident& incident, const std::vector<Hypothesis>& ties,
                                  std::optional<double> ended, Runner& runner);
+
+/// Whether the change has more of some harm than the settings of the incident, with any fault that fits.
+bool has_more_harm(const WhatIf& change, const WhatIf& own);
+/// Whether the change has no more of any harm, ends with a cluster that serves, and has a milder worst run.
+bool does_better(const WhatIf& change, const WhatIf& own);
+
+/// A change that does better in a table, and has no more harm in any other.
+struct BetterChange {
+  std::size_t table = 0, row = 0;
+  /// The runs of the catalogue with both settings. Nothing if it cannot run with them.
+  std::optional<advice::Advice> comparison{};
+  /// By the rule of `review`, the change is unsafe or adds a single point of failure.
+  bool is_rejected = false;
+};
+
+/// Returns the runs of the catalogue for a change in a cluster of so many members, or nothing.
+using ChangeComparer = std::function<std::optional<advice::Advice>(
+    const config::Settings& from, const config::Parameters& to, std::size_t members)>;
+
+/// Returns the best change that `review` does not reject, or else the best one. `compare` may be empty.
+std::optional<BetterChange> best_change(const std::vector<WhatIfTable>& tables, const Incident& incident,
+                                        const ChangeComparer& compare);
 
 }  // namespace netsplit::incident

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/incident/system.hpp"
 #include "sim/clusters/logs/event_text.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
@@ -13,8 +12,7 @@ namespace {
 /// By Finding.
 constexpr Text kFindings[] = {
     {"The simplest explanation that fits: {}.", "La explicación más sencilla que encaja: {}."},
-    {"These logs cannot tell what failed. Each of these fits:",
-     "Estos registros no permiten saber qué falló. Encaja cualquiera de estas explicaciones:"},
+    {"These logs cannot tell what failed.", "Estos registros no permiten saber qué falló."},
     {"No fault that netsplit tried fits these logs.",
      "Ninguno de los fallos que probó netsplit encaja con estos registros."},
     {"These logs show no fault.", "Estos registros no muestran ningún fallo."},
@@ -22,12 +20,14 @@ constexpr Text kFindings[] = {
      "Estas líneas no bastan para deducir un fallo. netsplit necesita líneas con hora y segundos que informen de un plazo vencido, un miembro inalcanzable o una decisión. Añada los registros que falten."},
     {"This incident has too many members or lines for a search. Choose a part of it with {1}.",
      "Este incidente tiene demasiados miembros o líneas para buscar un fallo. Elija una parte con {1}."}};
+constexpr Text kWhatElseFailed{"These logs cannot tell what else failed.",
+                               "Estos registros no permiten saber qué más falló."},
+    kEachFits{"Each of these fits:", "Encaja cualquiera de estas explicaciones:"};
 constexpr Text kTried{
-    "netsplit tried up to three crashes, pauses, cuts and resets, and packet loss. Check {}, {} and {}.",
-    "netsplit probó hasta tres caídas, pausas, cortes y resets, y la pérdida de paquetes. Revise {}, {} y {}."};
-constexpr Text kTheSettings{"the settings", "los ajustes"},
-    kTheSize{"the number of members", "el número de miembros"}, kTheClocks{"the clocks", "los relojes"},
-    kTheEnd{"the end of the fault", "el final del fallo"};
+    "netsplit tried series of crashes, pauses, cuts and resets, and packet loss. Check {}, {} and {}.",
+    "netsplit probó series de caídas, pausas, cortes y resets, y la pérdida de paquetes. Revise {}, {} y {}."};
+constexpr Text kTheSize{"the number of members", "el número de miembros"},
+    kTheClocks{"the clocks", "los relojes"};
 constexpr Text kCutSplit{"A network cut split the cluster {}.", "Un corte de red dividió el clúster {}."},
     kOneWayFits{"A cut in only one direction fits too.", "También encaja un corte en un solo sentido."};
 constexpr Text kAgreement{
@@ -39,6 +39,8 @@ constexpr Text kAgreement{
     kFewWriters{
         "Only {0} of the {1} members {0:has|have} a log, so more may have failed.",
         "Solo {0} de los {1} miembros {0:tiene|tienen} registro, así que puede haber fallado algo más."};
+constexpr Text kNoWriters{"No line names its writer, so more may have failed.",
+                          "Ninguna línea nombra a su autor, así que puede haber fallado algo más."};
 constexpr Text kOnlySimilar{
     "Loss is random, so its runs give similar lines, but not the same ones. A congested link or a starved process can look the same.",
     "La pérdida es aleatoria, así que sus ejecuciones dan líneas parecidas, pero no las mismas. Un enlace saturado o un proceso sin recursos pueden verse igual."};
@@ -47,12 +49,8 @@ constexpr Text kOnlyAPart{"Lines are missing, so more may have failed.",
 constexpr Text kCutOrLoss{
     "Heavy packet loss or a flapping link can leave the same lines.",
     "Una pérdida alta de paquetes o un enlace intermitente pueden dejar las mismas líneas."};
-constexpr Text kRunsShared{
-    "The runs are divided among the faults and directions that fit. Their counts are not probabilities.",
-    "Las ejecuciones se reparten entre los fallos y sentidos que encajan. Sus recuentos no son probabilidades."};
 constexpr Text kOnlyLeaves{"No crash or network fault is needed to explain these lines.",
                            "No hace falta ninguna caída ni ningún fallo de red para explicar estas líneas."};
-constexpr Text kIfNoCrash{"If it was no crash and ended at {}", "Si no fue una caída y terminó a las {}"};
 constexpr Text kWhyPause{
     "The logs do not show the cause of the pause. Look for garbage collection, CPU throttling and blocked threads.",
     "Los registros no muestran la causa de la pausa. Busque pausas del recolector de basura, límites de CPU e hilos bloqueados."};
@@ -63,38 +61,6 @@ constexpr Text kNoLogTells{
     "netsplit no encontró ninguna línea de registro que lo aclare. Revise los códigos de salida de los procesos y los registros de las máquinas y de la red."};
 constexpr Text kMissedHeading{"In the logs, but not in the run", "En los registros, pero no en la ejecución"},
     kExtraHeading{"In the run, but not in the logs", "En la ejecución, pero no en los registros"};
-constexpr Text kEndOpen{"No line shows when the fault ended",
-                        "Ninguna línea muestra cuándo terminó el fallo"};
-constexpr Text kIfEnded{"If it ended at {}", "Si terminó a las {}"},
-    kIfLasted{"If it never ended", "Si no llegó a terminar"}, kUnchanged{"unchanged", "sin cambios"};
-constexpr Text kInRuns{"{} ({} of {} runs)", "{} ({} de {} ejecuciones)"};
-constexpr Text kWouldKeep{"{0} would have kept {1}", "con {0} se habrían conservado {1}"},
-    kWouldHelp{"{0} would have done better: {1}", "{0} habría dado mejor resultado: {1}"},
-    kWouldHarm{"Avoid {0}, which ended worse than your settings in some runs: {1}.",
-               "Evite {0}, que en algunas ejecuciones acabó peor que sus ajustes: {1}."},
-    kNoneWouldHelp{"no tested setting would have done better",
-                   "ningún ajuste probado habría dado mejor resultado"},
-    kNoneAlwaysHelps{"no tested setting would have helped reliably",
-                     "ningún ajuste probado habría ayudado con seguridad"},
-    kInThisIncident{"In this incident", "En este incidente"};
-constexpr Text kTryReview{"Test a change against other faults with `review`.",
-                          "Pruebe cada cambio frente a otros fallos con `review`."},
-    kOpenChangedFile{
-        "To test a change against other faults, open the changed settings file alone.",
-        "Para probar un cambio frente a otros fallos, abra solo el archivo de ajustes modificado."};
-constexpr Text kChangeIfAsShort{
-    "Look for the cause of the fault first. If you expect another one that ends as soon, change to {}.",
-    "Busque primero la causa del fallo. Si prevé otro que termine igual de pronto, cambie a {}."};
-constexpr Text kKeepSettings{"Keep your settings, and look for the cause of the fault.",
-                             "Conserve sus ajustes, y busque la causa del fallo."},
-    kChangeIfAgain{"Look for the cause of the fault first. If you expect it again, change to {}.",
-                   "Busque primero la causa del fallo. Si prevé que se repita, cambie a {}."};
-/// By config::Rollout.
-constexpr Text kChangeNeeds[] = {
-    {"That needs no restart, but all nodes must change at the same time.",
-     "Eso no exige ningún reinicio, pero todos los nodos deben cambiar a la vez."},
-    {"That needs a rolling restart.", "Eso exige un reinicio gradual."},
-    {"That needs a full restart.", "Eso exige un reinicio completo."}};
 constexpr Text kMoreIncidents{
     "The logs have {0} more {0:incident|incidents}. To replay {0:it|the last one}, {1}.",
     "Los registros tienen {0} {0:incidente|incidentes} más. Para reproducir {0:ese|el último}, {1}."};
@@ -133,10 +99,6 @@ constexpr Text kEndedOutside{"{} does not agree with that.", "{} no concuerda co
 constexpr Text kSilentKill{
     "Erlang logs nothing if the process of a peer ends. Let your application log each nodedown with its reason.",
     "Erlang no registra nada si termina el proceso de otro nodo. Haga que su aplicación registre cada nodedown con su motivo."};
-constexpr Text kNoAdvice{
-    "No advice: with unchanged settings, most runs do not end as the logs do. Chance may have decided this incident. Otherwise check {} and {}.",
-    "Sin consejo: con los mismos ajustes, la mayoría de las ejecuciones no acaban como los registros. Puede que el azar decidiera este incidente. Si no, revise {} y {}."};
-
 /// Whether the only fault that fits is one silent cut between the two sides of the outline, in both
 /// directions.
 bool is_plain_split(const Replay& replay) {
@@ -159,16 +121,6 @@ const Text& words_against(const Contradiction& line) {
   return line.peer == kNobody ? kWritesAt : kHearsAt;
 }
 
-/// The worst ending of a row, and the runs that have it. Requires a run.
-std::pair<Outcome, std::size_t> worst_of(const WhatIf& row) { return *row.endings.rbegin(); }
-
-/// The first change with the best worst ending. The unchanged settings, if none is better.
-const WhatIf& best_row(const WhatIfTable& table) {
-  return *std::ranges::min_element(table.rows, {}, [](const WhatIf& row) {
-    return row.endings.empty() ? std::pair(true, Outcome{}) : std::pair(false, worst_of(row).first);
-  });
-}
-
 }  // namespace
 
 std::string ReplayWording::explanation(const Explanation& one) const {
@@ -179,11 +131,17 @@ std::vector<std::pair<std::string, std::string>> ReplayWording::sides() const {
   std::vector<std::pair<std::string, std::string>> all;
   for (const logs::Side& side : replay_.outline.sides)
     all.emplace_back(in(side.name),
-                     printable(logs::nodes_text(side.nodes, replay_.incident.names).in(language_)));
+                     printable(logs::all_nodes_text(side.nodes, replay_.incident.names).in(language_)));
   return all;
 }
 
+const Text& ReplayWording::ties_heading() const {
+  return replay_.incident.logged.empty() ? kFindings[static_cast<std::size_t>(Finding::ties)]
+                                         : kWhatElseFailed;
+}
+
 std::string ReplayWording::finding() const {
+  if (replay_.finding == Finding::ties) return in(ties_heading()) + " " + in(kEachFits);
   if (replay_.closest) return in(kPoorFit, explanation(*replay_.closest));
   if (is_plain_split(replay_)) return in(kCutSplit, spans_text(replay_.best()->ties.front().faults.front()));
   if (replay_.shortfall == Shortfall::calm_but_incomplete) return in(kCalmButIncomplete);
@@ -261,7 +219,7 @@ std::vector<std::string> ReplayWording::remarks(bool is_whole) const {
     all.push_back(in(kCutOrLoss));
   if (const auto writers = std::ranges::count(incident.members, true, &IncidentMember::has_log);
       writers < std::ssize(incident.members))
-    all.push_back(in(kFewWriters, writers, incident.members.size()));
+    all.push_back(in(writers == 0 ? kNoWriters : kFewWriters, writers, incident.members.size()));
   else if (incident.is_excerpt) all.push_back(in(kOnlyAPart));
   std::erase(all, "");
   return all;
@@ -297,102 +255,6 @@ std::string ReplayWording::last_other_incident() const {
   if (replay_.others.empty()) return "";
   return in(kMoreIncidents, replay_.others.size(),
             replay_.names.instruction(Field::from, start_of(replay_.others.back())));
-}
-
-std::string ReplayWording::condition(const WhatIfTable& table) const {
-  if (table.condition == WhatIfTable::Condition::none) return "";
-  const bool may_be_crash = std::ranges::any_of(replay_.explanations.all, [](const Explanation& one) {
-    return std::ranges::all_of(one.ties.front().faults, &Fault::is_crash);
-  });
-  return in(table.condition == WhatIfTable::Condition::lasted ? kIfLasted
-            : may_be_crash                                    ? kIfNoCrash
-                                                              : kIfEnded,
-            logs::clock_text(table.ended));
-}
-
-std::string ReplayWording::review_hint() const {
-  return in(replay_.names.is_command_line() ? kTryReview : kOpenChangedFile);
-}
-
-std::string ReplayWording::best_settings() const {
-  if (replay_.withholds_advice) return before_tables();
-  std::vector<std::string> sentences;
-  const WhatIfTable* helped = nullptr;
-  for (const WhatIfTable& table : replay_.what_if) {
-    const WhatIf &own = table.rows.front(), &best = best_row(table);
-    if (own.endings.empty() || worst_of(own).first == Outcome{}) continue;
-    const bool helps_sometimes = std::ranges::any_of(table.rows, [&](const WhatIf& row) {
-      return !row.endings.empty() && row.endings.begin()->first < own.endings.begin()->first;
-    });
-    std::string clause = in(helps_sometimes ? kNoneAlwaysHelps : kNoneWouldHelp);
-    if (&best != &own)
-      clause = worst_of(best).first == Outcome{}
-                   ? in(kWouldKeep, best.change, replay_.incident.system->words.all_kept)
-                   : in(kWouldHelp, best.change, ending(worst_of(best).first));
-    const std::string when = condition(table);
-    sentences.push_back(fmt::format("{}, {}.", when.empty() ? in(kInThisIncident) : when, clause));
-    // The last table assumes least about the end of the fault.
-    if (&best != &own) helped = &table;
-  }
-  if (sentences.empty()) return "";
-  sentences.insert(sentences.begin(), before_tables());
-  sentences.push_back(helped == nullptr ? in(kKeepSettings) : advised_change(*helped));
-  return advice::as_paragraph(sentences);
-}
-
-std::string ReplayWording::advised_change(const WhatIfTable& table) const {
-  const WhatIf &own = table.rows.front(), &best = best_row(table);
-  // A reader may choose a value between the present one and the best one.
-  const WhatIf* const worse = std::find_if(&own, &best, [&](const WhatIf& row) {
-    return !row.endings.empty() && worst_of(own).first < worst_of(row).first;
-  });
-  return advice::as_paragraph(
-      {in(table.condition == WhatIfTable::Condition::ended ? kChangeIfAsShort : kChangeIfAgain, best.change),
-       best.rollout ? in(kChangeNeeds[static_cast<std::size_t>(*best.rollout)]) : "",
-       best.price.in(language_),
-       worse == &best ? "" : in(kWouldHarm, worse->change, ending(worst_of(*worse).first)), review_hint()});
-}
-
-std::string ReplayWording::change(const WhatIf& row) const {
-  return row.change.empty() ? in(kUnchanged) : row.change;
-}
-
-std::string ReplayWording::ending(const Outcome& outcome) const {
-  const Incident& incident = replay_.incident;
-  return incident.system->outcome_text(outcome, incident.members.size()).in(language_);
-}
-
-std::vector<std::string> ReplayWording::endings(const WhatIf& row) const {
-  std::size_t runs = 0;
-  for (const auto& counted : row.endings) runs += counted.second;
-  std::vector<std::string> all;
-  all.reserve(row.endings.size());
-  for (const auto& [end, count] : row.endings)
-    all.push_back(count == runs ? ending(end) : in(kInRuns, ending(end), count, runs));
-  return all;
-}
-
-std::string ReplayWording::before_tables() const {
-  if (replay_.withholds_advice)
-    return in(kNoAdvice, noted(kTheSettings, Field::config), noted(kTheEnd, Field::ended));
-  const bool guesses_end =
-      !replay_.ended && std::ranges::any_of(replay_.what_if, [](const WhatIfTable& table) {
-        return table.condition != WhatIfTable::Condition::none;
-      });
-  return guesses_end ? replay_.names.sentence(say(kEndOpen), Field::ended).in(language_) : "";
-}
-
-std::vector<std::string> ReplayWording::after_tables() const {
-  if (replay_.what_if.empty()) return {};
-  const bool has_counts = std::ranges::any_of(replay_.what_if, [](const WhatIfTable& table) {
-    return std::ranges::any_of(table.rows, [](const WhatIf& row) { return row.endings.size() > 1; });
-  });
-  std::vector<std::string> all;
-  if (has_counts && (replay_.explanations.all.size() > 1 || replay_.best()->ties.size() > 1))
-    all.push_back(in(kRunsShared));
-  if (const Text& note = replay_.incident.system->words.below_tables; !note.empty()) all.push_back(in(note));
-  all.push_back(review_hint());
-  return all;
 }
 
 }  // namespace netsplit::incident

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/advice/page/page.hpp"
 #include "sim/clusters/incident/replay.hpp"
 
 namespace netsplit::incident {
@@ -13,6 +14,8 @@ inline constexpr Text kTimelineHeading{"Timeline", "Cronología"}, kInferred{"(i
     kMoreRows{"… {} more", "… {} más"};
 inline constexpr Text kWhatIfHeading{"The same faults with other settings",
                                      "Los mismos fallos con otros ajustes"};
+
+inline constexpr Text kTheSettings{"the settings", "los ajustes"};
 
 struct TitledList {
   std::string title;
@@ -29,7 +32,9 @@ class ReplayWording {
     return printable(format(language_, text, arguments...));
   }
 
-  /// The first sentence: what failed. It names the sides of the outline.
+  /// The sentence that several faults fit.
+  const Text& ties_heading() const;
+  /// What failed. It names the sides of the outline.
   std::string finding() const;
   /// An explanation, with those sides.
   std::string explanation(const Explanation& one) const;
@@ -41,8 +46,10 @@ class ReplayWording {
   std::vector<std::string> hints() const;
   /// How well the best explanation fits, and what remains open.
   std::vector<std::string> remarks(bool is_whole) const;
-  /// The best other setting under each condition, and its price. May be empty.
+  /// The best other setting under each condition. May be empty.
   std::string best_settings() const;
+  /// The table of that change in other faults. May be empty.
+  std::vector<advice::Page::CostGroup> costs() const;
   /// Where the best run and the logs differ.
   std::vector<TitledList> differences() const;
   TitledList other_incidents() const;
@@ -63,8 +70,11 @@ class ReplayWording {
   /// Says why there is no table, or that the end is unknown. May be empty.
   std::string before_tables() const;
   std::string review_hint() const;
-  /// The best change of a table, with its price. Requires one that is better than no change.
-  std::string advised_change(const WhatIfTable& table) const;
+  /// The operator must end a split before any setting matters.
+  bool must_merge_first() const;
+  /// A clause about the best change in a table.
+  std::string effect_in(const WhatIfTable& table) const;
+  std::string advised_change(const BetterChange& better) const;
   UserText noted(const Text& text, Field field) const { return replay_.names.noted(say(text), field); }
   std::string ending(const Outcome& outcome) const;
 

@@ -100,7 +100,12 @@ void Inquiry::finish_replay() {
   means_.warn(warnings);
   incident::check_logs(lines, input_.logs, request_.replay);
   incident::Runner runner(registry_, options_.progress);
-  replay_ = incident::replay(std::move(lines), request_.replay, runner);
+  const auto compare = [&](const config::Settings& from, const config::Parameters& to, std::size_t members) {
+    review::ReviewOptions options = options_;
+    options.progress = [&](std::uint64_t runs) { options_.progress(runner.runs() + runs); };
+    return review::compare_settings(from, to, members, registry_, options);
+  };
+  replay_ = incident::replay(std::move(lines), request_.replay, runner, compare);
 }
 
 bool Inquiry::finish() try {

@@ -32,6 +32,7 @@ enum class Kind : std::uint8_t {
   resolver_rests,
   decision,
   instability,
+  second_look,
   lease_won,
   lease_lost,
   auto_downs,
@@ -87,6 +88,19 @@ constexpr bool is_lost_connection(Kind kind) {
 }
 /// Such a line shows what the application suffers. It says nothing about the members.
 constexpr bool is_of_sharding(Kind kind) { return kind >= Kind::shards_wait && kind <= Kind::shard_fails; }
+/// Lines of the transport can be about any address, such as a client's. Those of sharding name no member.
+constexpr bool is_beside_cluster(Kind kind) {
+  return is_of_sharding(kind) || kind == Kind::link_fails || kind == Kind::refused || kind == Kind::reset ||
+         kind == Kind::quarantines || kind == Kind::near_miss || kind == Kind::cannot_connect;
+}
+/// Such a line has the level INFO, so its log is not limited to warnings.
+constexpr bool is_info(Kind kind) {
+  for (const Kind info : {Kind::reachable, Kind::ignores_gossip, Kind::resolver_starts, Kind::resolver_waits,
+                          Kind::downs, Kind::removes, Kind::shuts_down, Kind::starts, Kind::welcomed,
+                          Kind::up, Kind::stuck, Kind::leaving, Kind::exits, Kind::closed, Kind::node_up})
+    if (kind == info) return true;
+  return false;
+}
 /// Such a line repeats for as long as its cause lasts.
 constexpr bool is_repetitive(Kind kind) {
   return kind == Kind::ignores_gossip || kind == Kind::link_fails || kind == Kind::refused ||
@@ -126,6 +140,10 @@ struct Event {
   std::uint64_t singleton = 0;
   /// shards_wait: the messages in the buffer of the region.
   std::uint32_t buffered = 0;
+  /// decision: the members that the resolver took for indirectly connected.
+  NodeSet indirect{};
+  /// partitioned: both nodes have run since they lost each other.
+  bool is_while_running = false;
 
   bool is_about_leaver() const {
     return kind == Kind::unreachable && members.size() == 1 &&

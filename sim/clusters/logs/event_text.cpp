@@ -6,6 +6,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/word_names.hpp"
+#include "sim/clusters/address.hpp"
 
 namespace netsplit::logs {
 namespace {
@@ -42,6 +43,9 @@ constexpr KindWords kKindWords[] = {
     {"decision", {"{0} {1:decides|decide} {5}: {2}", "{0} {1:decide|deciden} {5}: {2}"}},
     {"instability",
      {"{0} {1:finds|find} the cluster unstable", "{0} {1:considera|consideran} inestable el clúster"}},
+    {"double-decision",
+     {"{0} {1:leaves|leave} out the indirectly connected nodes, still {1:finds|find} some, and {1:downs|down} all members instead",
+      "{0} {1:descarta|descartan} los nodos con conexión indirecta, aún {1:encuentra|encuentran} otros, y {1:da|dan} de baja a todos los miembros"}},
     {"lease-won", {"{0} {1:gets|get} the lease", "{0} {1:obtiene|obtienen} la concesión"}},
     {"lease-lost", {"{0} {1:does|do} not get the lease", "{0} no {1:obtiene|obtienen} la concesión"}},
     {"auto-downs", {"{0} {1:auto-downs|auto-down} {2}", "{0} {1:da|dan} de baja a {2} con auto-down"}},
@@ -117,6 +121,7 @@ static_assert(std::size(kKindWords) == static_cast<std::size_t>(Kind::cannot_con
 
 constexpr Text kDownsItself{"{} downs itself, because another member has quarantined it",
                             "{} se da de baja, porque otro miembro lo ha puesto en cuarentena"};
+constexpr Text kEveryMember{"all members", "todos los miembros"};
 constexpr Text kWhileLeaving{"{}, during its planned leave", "{}, durante su salida prevista"};
 constexpr Text kSomeNode{"an unnamed node", "un nodo sin identificar"},
     kNoNode{"no member", "ningún miembro"}, kToDown{"to down", "dar de baja"},
@@ -124,6 +129,28 @@ constexpr Text kSomeNode{"an unnamed node", "un nodo sin identificar"},
     kAndMore{"{} and {} more", "{} y {} más"},
     kCannotReach{"{}; {} cannot reach {}", "{}; {} no alcanza a {}"},
     kUnreachableAre{"{}; unreachable: {}", "{}; inalcanzables: {}"};
+
+/// kNobody has an empty name, and is last.
+std::vector<std::string> sorted_names(const NodeSet& nodes, const std::vector<std::string>& names) {
+  std::vector<std::string> all;
+  for (const NodeId node : nodes)
+    if (node != kNobody) all.push_back(names[node.index()]);
+  std::ranges::sort(all);
+  all.resize(nodes.size());
+  return all;
+}
+
+/// Counts the names after the first `most`, unless that is only one.
+UserText list_of(const std::vector<std::string>& names, std::size_t most) {
+  UserText text = say(kSomeNode);
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    if (i == most && i + 1 < names.size()) return say(kAndMore, text, names.size() - i);
+    UserText name = names[i].empty() ? say(kSomeNode) : UserText{names[i], names[i]};
+    if (name.es.size() == 1 || reads_as_word(name.es, Language::spanish)) name.es = "«" + name.es + "»";
+    text = i == 0 ? name : say(i + 1 == names.size() ? kAndLast : kNextInList, text, name);
+  }
+  return text;
+}
 
 }  // namespace
 
@@ -134,22 +161,33 @@ std::size_t grammatical_number(const NodeSet& nodes, const Sides& sides) {
   return side == sides.end() || side->is_plural ? nodes.size() : 1;
 }
 
-UserText nodes_text(NodeSet nodes, const std::vector<std::string>& names, const Sides& sides) {
-  if (const auto side = std::ranges::find(sides, nodes, &Side::nodes); side != sides.end())
-    return say(side->name);
+UserText nodes_text(const NodeSet& nodes, const std::vector<std::string>& names, const Sides& sides) {
   constexpr std::size_t kMostNamed = 6;
-  std::ranges::sort(nodes, {}, [&](NodeId n) {
-    return n == kNobody ? std::string_view("~") : std::string_view(names[n.index()]);
-  });
-  UserText text = say(kSomeNode);
-  for (std::size_t i = 0; i < nodes.size(); ++i) {
-    if (i == kMostNamed && i + 1 < nodes.size()) return say(kAndMore, text, nodes.size() - i);
-    UserText name =
-        nodes[i] == kNobody ? say(kSomeNode) : UserText{names[nodes[i].index()], names[nodes[i].index()]};
-    if (name.es.size() == 1 || reads_as_word(name.es, Language::spanish)) name.es = "«" + name.es + "»";
-    text = i == 0 ? name : say(i + 1 == nodes.size() ? kAndLast : kNextInList, text, name);
-  }
-  return text;
+  UserText whole_sides;
+  std::size_t covered = 0;
+  for (const Side& side : sides)
+    if (std::ranges::includes(nodes, side.nodes)) {
+      whole_sides = covered == 0 ? say(side.name) : say(kAndLast, whole_sides, side.name);
+      covered += side.nodes.size();
+    }
+  const bool is_all = sides.size() > 1 && std::ranges::all_of(sides, [&](const Side& side) {
+                        return std::ranges::includes(nodes, side.nodes);
+                      });
+  if (covered == nodes.size() && covered > 0) return is_all ? say(kEveryMember) : whole_sides;
+  if (nodes.size() == names.size() && nodes.size() > kMostNamed + 1 && !contains(nodes, kNobody))
+    return say(kEveryMember);
+  return list_of(sorted_names(nodes, names), kMostNamed);
+}
+
+UserText all_nodes_text(const NodeSet& nodes, const std::vector<std::string>& names) {
+  constexpr std::size_t kMostListed = 100;
+  std::vector<std::string> all = sorted_names(nodes, names);
+  std::optional<std::string> network;
+  for (std::string& name : all)
+    if (const auto previous = std::exchange(network, clusters::subnet_of(name));
+        network && network == previous)
+      name.erase(0, network->size());
+  return list_of(all, kMostListed);
 }
 
 UserText span_text(double seconds) {

@@ -21,8 +21,10 @@ struct Side {
 };
 using Sides = std::vector<Side>;
 
-/// "a, b and c", or the name of the side that has exactly these nodes. `names` is indexed by NodeId.
-UserText nodes_text(NodeSet nodes, const std::vector<std::string>& names, const Sides& sides = {});
+/// "a, b and c", or the names of the sides that have exactly these nodes. `names` is indexed by NodeId.
+UserText nodes_text(const NodeSet& nodes, const std::vector<std::string>& names, const Sides& sides = {});
+/// Names each of up to 100 nodes. An address that follows another one of its /24 network is short: ".12".
+UserText all_nodes_text(const NodeSet& nodes, const std::vector<std::string>& names);
 /// The number that a verb after nodes_text() agrees with.
 std::size_t grammatical_number(const NodeSet& nodes, const Sides& sides);
 

@@ -40,7 +40,7 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"SBR found all unreachable", Kind::resolver_rests},
                                  {"SBR took decision", Kind::decision},
                                  {"SBR detected instability", Kind::instability},
-                                 {"SBR double ", Kind::instability},
+                                 {"SBR double ", Kind::second_look},
                                  {"acquired lease for decision", Kind::lease_won},
                                  {"t acquire lease, reverse", Kind::lease_lost},
                                  {"auto-downing unreachable", Kind::auto_downs, Peers::next},
@@ -300,6 +300,8 @@ void MessageReader::read_details(std::string_view text, Event& event) {
         event.decision = static_cast<Decision>(known - std::begin(kDecisions));
       for (const Mention& one : mentions(bracketed(behind(text, "is downing")), false))
         insert(event.peers, one.node);
+      for (const Mention& one : mentions(bracketed(behind(text, ", indirectly connected")), false))
+        insert(event.indirect, one.node);
       event.downs_itself = text.find("including myself") != std::string_view::npos;
       event.member_count = leading_number(behind(text, "unreachable of ["));
       [[fallthrough]];
@@ -356,6 +358,7 @@ std::optional<Event> MessageReader::read(std::string_view line, const KeyWords& 
     if (state == "up") event.kind = Kind::node_up;
     else if (state != "down") return {};
   }
+  event.is_while_running = event.kind == Kind::partitioned && line.substr(0, words.at).ends_with("running");
   read_details(text, event);
   return event;
 }

@@ -159,12 +159,19 @@ std::optional<UnreadProduct> unread_product_in(std::string_view head) {
   constexpr UnreadProduct kPatroni{"Patroni", "postgres", "patroni.yml"},
       kSentinel{"Redis Sentinel", "redis", "sentinel.conf"}, kEtcd{"etcd", "raft", ""};
   // Patroni quotes the errors of etcd, so its words come first.
-  constexpr std::pair<std::string_view, UnreadProduct> kSigns[] = {
-      {"Lock owner: ", kPatroni},       {"no action. I am (", kPatroni}, {"leader lock", kPatroni},
-      {"/patroni/", kPatroni},          {"sdown ", kSentinel},           {"odown master ", kSentinel},
-      {"+switch-master ", kSentinel},   {"+monitor master ", kSentinel}, {"Sentinel ID is ", kSentinel},
-      {"etcdserver", kEtcd},            {"rafthttp", kEtcd},             {"raft.node: ", kEtcd},
-      {"\"logger\":\"raft\"", kEtcd}};
+  constexpr std::pair<std::string_view, UnreadProduct> kSigns[] = {{"Lock owner: ", kPatroni},
+                                                                   {"no action. I am (", kPatroni},
+                                                                   {"leader lock", kPatroni},
+                                                                   {"/patroni/", kPatroni},
+                                                                   {"sdown ", kSentinel},
+                                                                   {"odown master ", kSentinel},
+                                                                   {"+switch-master ", kSentinel},
+                                                                   {"+monitor master ", kSentinel},
+                                                                   {"Sentinel ID is ", kSentinel},
+                                                                   {"etcdserver", kEtcd},
+                                                                   {"rafthttp", kEtcd},
+                                                                   {"raft.node: ", kEtcd},
+                                                                   {"\"logger\":\"raft\"", kEtcd}};
   for (const auto& [words, product] : kSigns)
     if (head.find(words) != std::string_view::npos) return product;
   return {};

@@ -34,9 +34,9 @@ class ArchiveReader {
   /// For compressed bytes it only decompresses, so the result has one entry. `rest` must outlive it.
   ArchiveReader(std::string_view head, const Blocks& rest) : head_(head), rest_(rest) {
     if (is_compressed(head)) {
-      for (const auto support :
-           {archive_read_support_filter_bzip2, archive_read_support_filter_xz, archive_read_support_filter_zstd,
-            archive_read_support_format_raw, archive_read_support_format_empty})
+      for (const auto support : {archive_read_support_filter_bzip2, archive_read_support_filter_xz,
+                                 archive_read_support_filter_zstd, archive_read_support_format_raw,
+                                 archive_read_support_format_empty})
         support(reader_.get());
     } else {
       archive_read_support_format_tar(reader_.get());

@@ -81,8 +81,8 @@ void ClusterMembership::turn_away(Ctx& ctx, const UniqueAddress& life) const {
            ctx.config().lane);
 }
 
-/// Pekko's ClusterRemoteWatcher quarantines a downed member, and Association.quarantine() sends the notice. It
-/// ignores a node with which no handshake has completed.
+/// Pekko's ClusterRemoteWatcher quarantines a downed member, and Association.quarantine() sends the notice.
+/// It ignores a node with which no handshake has completed.
 void ClusterMembership::announce_quarantine(Ctx& ctx, const UniqueAddress& life) const {
   const bool is_known = !ctx.shares_remoting(life.node) || ctx.connection(life.node, {}).is_open();
   if (ctx.config().quarantine_notice && life.node != ctx.self() && is_known) turn_away(ctx, life);

@@ -2,6 +2,7 @@
 
 #include <fmt/ranges.h>
 
+#include "sim/clusters/advice/page/costs.hpp"
 #include "sim/clusters/incident/page/page.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 
@@ -113,10 +114,9 @@ std::string to_html(const Page& page) {
   for (const TitledList& fold : page.folds) folds += clusters::html_fold(fold.title, fold.items);
   return clusters::html_report(
       page.kind, page.title,
-      clusters::html_top(page.verdict, {fmt::to_string(fmt::join(page.leads, " ")), page.best_settings},
-                         page.fields, page.language) +
-          lanes_html(page) + with_class("section", "card panels", ties_html(page) + settings_html(page)) +
-          with_class("section", "card folds", folds),
+      clusters::html_top(page.verdict, page.leads, page.fields, page.language) + lanes_html(page) +
+          with_class("section", "card panels", ties_html(page) + settings_html(page)) +
+          advice::costs_html(page.costs, page.language) + with_class("section", "card folds", folds),
       page.language);
 }
 

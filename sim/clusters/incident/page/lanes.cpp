@@ -40,7 +40,8 @@ constexpr Text kFaultLane{"fault", "fallo"}, kSingletonLane{"singleton", "instan
     kFirstOfSeveral{"one of {} that fit", "uno de {} posibles"},
     kEndsHere{"ends in this time", "termina en este tramo"},
     kNoEnd{"no line shows its end", "ninguna línea muestra su final"}, kOnNode{"on {}", "en {}"},
-    kTwoFor{"two for {}", "dos durante {}"}, kNoneFor{"none logged for {}", "no consta durante {}"};
+    kTwoFor{"two for {}", "dos durante {}"}, kStillTwoLabel{"two", "dos"},
+    kNoneFor{"none logged for {}", "no consta durante {}"};
 
 const DotWords* dot_words(Kind kind) {
   const auto* const found = std::ranges::find(kDotWords, kind, &DotWords::kind);
@@ -93,7 +94,8 @@ class LaneMaker {
       const bool is_last = std::ranges::none_of(replay_.singletons, [&](const SingletonRun& other) {
         return other.singleton == which && other.period.from > run.period.from;
       });
-      const Period own{run.period.from, is_last && !run.has_stopped ? axis_.until : run.period.until};
+      const Period own{run.period.from,
+                       is_last && !run.has_stopped ? axis_.until : std::min(run.period.until, axis_.until)};
       const double both_until = std::min(covered.value_or(own.from), own.until);
       lane.bands.push_back({{std::max(own.from, both_until), own.until},
                             Page::Look::singleton,
@@ -101,7 +103,9 @@ class LaneMaker {
       if (both_until > own.from + 2)
         lane.bands.push_back({{own.from, both_until},
                               Page::Look::harm,
-                              words_.in(kTwoFor, logs::span_text(both_until - own.from))});
+                              both_until < axis_.until
+                                  ? words_.in(kTwoFor, logs::span_text(both_until - own.from))
+                                  : words_.in(kStillTwoLabel)});
       if (both_until < own.from - 2 && both_until > axis_.from)
         lane.bands.push_back({{both_until, own.from},
                               Page::Look::harm,

@@ -14,7 +14,6 @@ namespace netsplit::incident {
 namespace {
 
 constexpr Text kIncidentIn{"Incident in {0} {0:log|logs}", "Incidente en {0} {0:registro|registros}"},
-    kCannotTell{"These logs cannot tell what failed.", "Estos registros no permiten saber qué falló."},
     kTiesHeading{"{0} {0:fault fits|faults fit equally well}",
                  "{0} {0:fallo encaja|fallos encajan igual de bien}"},
     kNoTieHeading{"What remains open", "Qué queda por aclarar"},
@@ -39,20 +38,26 @@ std::vector<std::string> short_names(const Replay& replay) {
   return std::set(names.begin(), names.end()).size() == names.size() ? names : replay.incident.names;
 }
 
+/// The state is the verdict. Without one, the finding is.
 void add_verdict(const Replay& replay, const ReplayWording& words, Page& page) {
-  const std::vector<UserText>& harms = replay.outline.harms;
-  page.verdict.push_back({(replay.finding == Finding::ties ? words.in(kCannotTell) : words.finding()) +
-                          (harms.empty() ? "" : " ")});
-  for (const UserText& harm : harms)
-    if (page.verdict.size() == 1) page.verdict.push_back({harm.in(page.language), true});
-    else page.leads.push_back(harm.in(page.language));
-  std::ranges::copy(words.hints(), std::back_inserter(page.leads));
+  const StateText& state = replay.state_text;
+  const std::string finding =
+      replay.finding == Finding::ties ? words.in(words.ties_heading()) : words.finding();
+  const bool has_state = !state.headline.empty();
+  page.verdict = {{has_state ? state.headline.in(page.language) : finding, state.is_harm}};
+  page.leads = config::texts_in(state.clusters, page.language);
+  page.leads.push_back(advice::as_paragraph(config::texts_in(state.notes, page.language)));
+  std::vector<std::string> incident = config::texts_in(replay.facts, page.language);
+  std::ranges::copy(config::texts_in(replay.outline.harms, page.language), std::back_inserter(incident));
+  if (has_state) incident.push_back(finding);
+  std::ranges::copy(words.hints(), std::back_inserter(incident));
   const auto sides = words.sides();
-  if (sides.size() == 1) page.leads.push_back(words.in(kOthersAre, sides.front().second));
-  if (sides.size() == 2)
-    page.leads.push_back(advice::as_sentences({words.in(kMembersOfSide, sides[0].first, sides[0].second),
-                                               words.in(kMembersOfSide, sides[1].first, sides[1].second)}));
-  page.best_settings = words.best_settings();
+  for (const auto& [side, members] : sides)
+    incident.push_back(sides.size() == 1 ? words.in(kOthersAre, members)
+                                         : advice::as_sentences({words.in(kMembersOfSide, side, members)}));
+  page.leads.push_back(advice::as_paragraph(incident));
+  page.leads.push_back(words.best_settings());
+  page.costs = words.costs();
 }
 
 void add_fields(const Replay& replay, const ReplayRequest& request, const ReplayWording& words, Page& page) {

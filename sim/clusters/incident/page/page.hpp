@@ -48,9 +48,11 @@ struct Page {
   Language language = Language::english;
   std::string kind{}, title{};
   std::vector<clusters::VerdictSpan> verdict{};
+  /// The paragraphs below the verdict: the state, the incident, and the best other setting. Each may be
+  /// empty.
   std::vector<std::string> leads{};
-  /// The best other setting. May be empty.
-  std::string best_settings{};
+  /// The effect of that setting on other faults. May be empty.
+  std::vector<advice::Page::CostGroup> costs{};
   std::vector<clusters::ReportField> fields{};
   Period axis{};
   std::vector<Lane> lanes{};

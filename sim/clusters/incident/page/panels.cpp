@@ -2,6 +2,7 @@
 
 #include <fmt/ranges.h>
 
+#include "sim/clusters/advice/page/costs.hpp"
 #include "sim/clusters/incident/page/page.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 
@@ -55,15 +56,15 @@ Json settings_panel(const Page& page) {
 }  // namespace
 
 Json to_json(const Page& page) {
-  Json report = clusters::report_top(
-           page.verdict, {fmt::to_string(fmt::join(page.leads, " ")), page.best_settings}, page.fields),
-       card = Json::array();
+  Json report = clusters::report_top(page.verdict, page.leads, page.fields), card = Json::array();
   if (!page.lanes.empty()) report["cards"].push(Json::array().push(lanes_panel(page)));
   Json ties{{"title", page.about_ties.title}, {"notes", page.about_ties.items}};
   for (const Page::Tie& tie : page.ties) ties["entries"].push({{"title", tie.text}, {"text", tie.sign}});
   if (!page.about_ties.items.empty()) card.push(ties);
   if (!page.notes.empty()) card.push(settings_panel(page));
   report["cards"].push(card);
+  if (!page.costs.empty())
+    report["cards"].push(Json::array().push(advice::costs_panel(page.costs, page.language)));
   for (const TitledList& fold : page.folds)
     if (!fold.items.empty()) report["folds"].push({{"title", fold.title}, {"notes", fold.items}});
   return report;

@@ -1,0 +1,154 @@
+// Erlang has no members. A cluster is a set of nodes that are connected, directly or through others, and
+// whose Mnesia has not run apart.
+
+#include "sim/clusters/incident/erlang_state.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "sim/base/say.hpp"
+
+namespace netsplit::incident {
+namespace {
+
+constexpr Text kRestartOneSide{
+    "Mnesia does not merge the sides by itself. Choose the side whose data you keep, and restart the other nodes. Their writes since the split are then lost, so save them first.",
+    "Mnesia no une los lados por sí solo. Elija el lado cuyos datos quiere conservar y reinicie los demás nodos. Sus escrituras desde la división se perderán, así que guárdelas antes."};
+constexpr Text kConnectAgain{
+    "Repair the fault, and connect the nodes again with net_adm:ping/1. Each side may have registered the same global names.",
+    "Repare el fallo y vuelva a conectar los nodos con net_adm:ping/1. Cada lado puede haber registrado los mismos nombres globales."};
+constexpr Text kReunionUnlogged{
+    "Erlang logs no new connection by itself, so the nodes may have met again. Call nodes() on each of them.",
+    "Erlang no registra por sí solo las conexiones nuevas, así que los nodos pueden haberse reencontrado. Llame a nodes() en cada uno."};
+
+/// The smaller NodeId is first.
+using NodePair = std::pair<NodeId, NodeId>;
+
+class LinkTracker {
+ public:
+  LinkTracker(const std::vector<logs::Event>& events, const logs::Logs& logs, double until)
+      : logs_(logs), until_(until) {
+    for (const logs::Event& event : events) follow(event);
+    for (const auto& [pair, time] : lost_) first_loss_ = std::min(first_loss_.value_or(time), time);
+  }
+
+  EndState state() const {
+    EndState state{.stopped = paused_};
+    for (const NodeSet& group : groups()) {
+      const bool is_running = std::ranges::any_of(group, [&](NodeId node) { return is_alive(node); });
+      if (is_running) state.clusters.push_back({group});
+      for (const NodeId node : group) {
+        if (is_running) add_suspicion(node, lost_among(node, group), state.suspicions);
+        if (!is_running || !last_line(node)) state.unknown.push_back({node, !is_running, last_line(node)});
+      }
+    }
+    std::ranges::sort(state.unknown, {}, &UnknownNode::node);
+    const bool has_gaps = state.is_split() || !state.suspicions.empty();
+    state.may_have_merged = !shows_connections_ && !lost_.empty() && apart_.empty();
+    if (state.may_have_merged) state.notes.push_back(say(kReunionUnlogged));
+    else if (has_gaps) state.notes.push_back(say(apart_.empty() ? kConnectAgain : kRestartOneSide));
+    return state;
+  }
+
+ private:
+  void follow(const logs::Event& event) {
+    if (logs::is_beside_cluster(event.kind)) return;
+    insert(nodes_, event.node);
+    nodes_ = set_union(nodes_, event.peers);
+    if (event.kind == Kind::minority) insert(paused_, event.node);
+    // RabbitMQ then restarts the losing side by itself.
+    if (event.kind == Kind::autoheal) apart_.clear();
+    for (const NodeId peer : event.peers) follow_link(event, std::minmax(event.node, peer));
+  }
+
+  void follow_link(const logs::Event& event, const NodePair& pair) {
+    if (logs::is_lost_connection(event.kind) || event.kind == Kind::expels)
+      lost_.try_emplace(pair, event.time);
+    if (event.kind != Kind::node_up && event.kind != Kind::partitioned) return;
+    shows_connections_ = shows_connections_ || event.kind == Kind::node_up;
+    // Mnesia reports the partition again with each new connection, unless one of the two has restarted.
+    if (lost_.erase(pair) > 0) apart_.erase(pair);
+    if (event.is_while_running) apart_.insert(pair);
+    for (const NodeId node : {pair.first, pair.second}) {
+      last_contacts_[node] = event.time;
+      erase(paused_, node);
+    }
+  }
+
+  std::optional<double> last_line(NodeId node) const {
+    return last_line_of(logs_.nodes[node.index()], until_);
+  }
+
+  /// Whether its log goes on after the first open loss. Its silence about a connection then means something.
+  bool is_witness(NodeId node) const {
+    // The time of a last line is rounded down to a second.
+    const std::optional<double> last = last_line(node);
+    return last && (!first_loss_ || *last + 1 >= *first_loss_);
+  }
+
+  bool is_alive(NodeId node) const {
+    const auto contact = last_contacts_.find(node);
+    return is_witness(node) ||
+           (contact != last_contacts_.end() && contact->second >= first_loss_.value_or(0));
+  }
+
+  bool is_lost(NodeId one, NodeId other) const { return lost_.contains(std::minmax(one, other)); }
+
+  NodeSet lost_among(NodeId node, const NodeSet& group) const {
+    NodeSet lost;
+    std::ranges::copy_if(group, std::back_inserter(lost), [&](NodeId other) {
+      return is_lost(node, other) && (is_witness(node) || !is_witness(other));
+    });
+    return lost;
+  }
+
+  /// Two groups are one if a witness has kept a connection between them. Without any such line they are one
+  /// unless a loss divides them. Mnesia's partition always divides them.
+  bool are_one(const NodeSet& these, const NodeSet& those) const {
+    bool has_link = false, has_loss = false;
+    for (const NodeId one : these)
+      for (const NodeId other : those) {
+        if (apart_.contains(std::minmax(one, other))) return false;
+        has_loss = has_loss || is_lost(one, other);
+        has_link = has_link || (!is_lost(one, other) && (is_witness(one) || is_witness(other)));
+      }
+    return has_link || !has_loss;
+  }
+
+  std::vector<NodeSet> groups() const {
+    std::vector<NodeSet> all;
+    for (const NodeId node : set_difference(nodes_, paused_)) {
+      NodeSet own{node};
+      while (std::erase_if(all, [&](const NodeSet& other) {
+               if (!are_one(own, other)) return false;
+               own = set_union(own, other);
+               return true;
+             }) > 0) {
+      }
+      all.push_back(std::move(own));
+    }
+    std::ranges::sort(all);
+    return all;
+  }
+
+  const logs::Logs& logs_;
+  double until_;
+  /// All that a line names, and those on which RabbitMQ waits for a majority.
+  NodeSet nodes_, paused_;
+  /// The connections whose last line is a loss, with the time of that loss.
+  std::map<NodePair, double> lost_;
+  std::optional<double> first_loss_;
+  /// The nodes that Mnesia keeps apart.
+  std::set<NodePair> apart_;
+  std::map<NodeId, double> last_contacts_;
+  bool shows_connections_ = false;
+};
+
+}  // namespace
+
+EndState erlang_end_state(const std::vector<logs::Event>& events, const logs::Logs& logs, double until) {
+  return LinkTracker(events, logs, until).state();
+}
+
+}  // namespace netsplit::incident
