@@ -153,6 +153,7 @@ declare_test(review.unknown_keys slow ${readers} UnknownKeys)
 set(real_logs FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${tests}/clusters/incident/real_logs_test.py" ${program})
 declare_test(incidents.claims slow ${real_logs} Claims Layouts)
 declare_test(incidents.doubts slow ${real_logs} Doubts)
+declare_test(incidents.states slow ${real_logs} States)
 declare_test(incidents.real sweeps ${real_logs} PekkoScore)
 declare_test(run.modified_build slow FOLDER run NEEDS git COMMAND "${tests}/run/modified_build.sh" "${PROJECT_SOURCE_DIR}/sim/cmake/commit.cmake")
 # No run of a shipped scenario ends with a warning. report/warnings/advice_test.cpp checks the warnings before a run.
@@ -187,7 +188,7 @@ function(declare_experiments tier)
   endforeach()
 endfunction()
 declare_experiments(quick etcd services databases)
-declare_experiments(slow pekko pekko-reno sharding erlang)
+declare_experiments(slow pekko pekko-reno pekko-large sharding erlang)
 
 # The notebooks, with a few seeds.
 file(GLOB notebooks CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/notebooks/*.ipynb")

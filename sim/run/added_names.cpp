@@ -55,7 +55,7 @@ constexpr std::pair<Release, std::string_view> kAddedNames[] = {
      "patroni.synchronous-commit, patroni.adjusts-timers, raft.few-heartbeats, "
      "register-client.calm-interval, shard-controller, sharding.stopping"},
     {Release::current,
-     "patroni.check-timeline, patroni.failsafe-allowed, primary-replica.connect-timeout, "
+     "membership.quarantines-at-shutdown, patroni.check-timeline, patroni.failsafe-allowed, primary-replica.connect-timeout, "
      "register-client.skips-stale-hints, sentinel.parallel-syncs"},
 };
 

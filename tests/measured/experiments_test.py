@@ -38,6 +38,7 @@ def pekko(*flags):
 SERIES = {
     "pekko": pekko(),
     "pekko-reno": pekko("--set", '/network/streams={"congestion": "reno"}'),
+    "pekko-large": [Series("pekko-large", 28, 20, 12)],
     "sharding": [Series("pekko-sharding", 32, 20, 12)],
     # 27 of 30 pairs of real nodes lost the connection in the short cut.
     "erlang": [Series("erlang", 33, 20, variants=10), Series("real-systems/beam-short-cut.json", 1, 100, 75, 99)],

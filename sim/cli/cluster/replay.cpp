@@ -100,12 +100,12 @@ int replay_logs(const Arguments& arguments, const Terminal& terminal) {
 Command replay_command() {
   Command command;
   command.word = "replay";
-  command.about = {"Merge a cluster's logs into one timeline, and find the faults that fit it.",
-                   "Une los registros de un clúster en una cronología y halla los fallos que encajan."};
+  command.about = {"Say from a cluster's logs what state it is in, and find the faults that fit them.",
+                   "Indica el estado de un clúster según sus registros y halla los fallos que encajan."};
   command.usage = "FILE… [flags]";
   command.more = {
-      "FILE is a log of Akka, Pekko, Akka.NET or Erlang, a folder or an archive of logs, or - for standard input. A log can be text, JSON or CSV. netsplit searches for the simplest faults whose run gives the same lines. It lists all that fit, and shows which settings would have changed the outcome (docs/guides/clusters.md).",
-      "FILE es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta o un archivo comprimido de registros, o - para la entrada estándar. Un registro puede ser texto, JSON o CSV. netsplit busca los fallos más sencillos cuya ejecución da las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían cambiado el resultado (docs/guides/clusters.md)."};
+      "FILE is a log of Akka, Pekko, Akka.NET or Erlang, a folder or an archive of logs, or - for standard input. A log can be text, JSON or CSV. netsplit first states the clusters and singletons at the end of the logs. It then searches for the simplest faults whose run gives the same lines. It lists all that fit, and shows which settings would have changed the outcome (docs/guides/clusters.md).",
+      "FILE es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta o un archivo comprimido de registros, o - para la entrada estándar. Un registro puede ser texto, JSON o CSV. netsplit indica primero los clústeres y las instancias únicas al final de los registros. Después busca los fallos más sencillos cuya ejecución da las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían cambiado el resultado (docs/guides/clusters.md)."};
   command.exit = {"0 explained or no fault, 1 nothing fits well, 2 wrong input",
                   "0 explicado o sin fallos, 1 nada encaja bien, 2 entrada incorrecta"};
   command.flags = config_flags();

@@ -21,7 +21,8 @@ from pathlib import Path
 
 PROGRAM = str(Path(sys.argv.pop(1)).resolve())
 FOLDER = Path(unittest.enterModuleContext(tempfile.TemporaryDirectory()))
-subprocess.run(["tar", "xzf", Path(__file__).resolve().parents[2] / "data/incidents.tar.gz", "-C", FOLDER], check=True)
+DATA = Path(__file__).resolve().parents[2] / "data"
+subprocess.run(["tar", "xzf", DATA / "incidents.tar.gz", "-C", FOLDER], check=True)
 KINDS = {"split": "cut", "link": "cut", "one-way": "cut", "kill": "crash", "term": "leave", "overload": "pause"}
 
 
@@ -139,6 +140,84 @@ class Claims(unittest.TestCase):
         name = "pekko/heal-22"
         self.assertEqual(replay(name, FOLDER / name, "--ended", "05:04:46")["what-if"][0]["endings"][0]["lost"], 1)
         self.assertEqual(replay(name, FOLDER / name, "--ended", "05:04:32")["what-if"], [])
+
+
+class States(unittest.TestCase):
+    """The logs of clusters of 5 to 15 members. A member is named after its file."""
+
+    ZONE_A, ZONE_B, ZONE_C = ({f"{zone}{n}" for n in range(1, 6)} for zone in "abc")
+    SMALL_A, SMALL_B, SMALL_C = ({f"{zone}{n}" for n in range(1, 4)} for zone in "abc")
+
+    @classmethod
+    def setUpClass(cls):
+        subprocess.run(["tar", "xzf", DATA / "split-incidents.tar.gz", "-C", FOLDER], check=True)
+
+    def replayed(self, name, clusters, faults):
+        """Checks each cluster with the hosts of its singletons, and the kinds and nodes of the first explanation."""
+        answer = replay(name, FOLDER / name)
+        files = {re.search(r"Cluster Node \[\S+@([\d.]+)", log.read_text())[1]: log.stem for log in (FOLDER / name).glob("*.log")}
+        stated = [[{files[host] for host in one[key]} for key in ("members", "singletons-on")] for one in answer["state"]["clusters"]]
+        self.assertCountEqual(stated, clusters)
+        real = set().union(*(effects(*fault) for fault in faults))
+        found = [
+            set().union(*(effects(f["kind"], *([files[n] for n in f[side]] for side in ("nodes", "to"))) for f in tie["faults"]))
+            for tie in answer["explanations"][0]["ties"]
+        ]
+        self.assertIn(real, found)
+        answer["text"] = " ".join(answer["text"].split())
+        return answer
+
+    def test_a_seed_node_that_restarts_in_a_cut_founds_a_second_cluster(self):
+        answer = self.replayed("5-restart-cut", [[{*"ab"}, {"a"}], [{*"cde"}, {"c"}]], [("split", "ab", "cde")])
+        self.assertTrue(answer["text"].startswith("When the logs end, there are TWO clusters, and each runs a singleton."))
+        self.assertNotIn("stable-after", answer["text"])
+        self.assertGreaterEqual(len(answer["other-incidents"]), 4)
+        for start in answer["other-incidents"]:
+            earlier = replay("5-restart-cut", FOLDER / "5-restart-cut", "--from", start)
+            self.assertEqual(earlier["state"], answer["state"])
+            self.assertNotIn("loses packets", " ".join(one["says"] for one in earlier["explanations"]))
+
+    def test_a_singleton_outlasts_the_last_line_of_its_host(self):
+        faults = [("link", "a", "bde"), ("one-way", "c", "bde")]
+        answer = self.replayed("5-two-cuts", [[{"c"}, {"c"}], [{*"bde"}, {"b"}]], faults)
+        self.assertNotIn("No singleton ran", answer["text"])
+
+    def test_a_longer_wait_delays_the_failover_twice(self):
+        rest = self.SMALL_B | self.SMALL_C
+        answer = self.replayed("9-zone-cut", [[rest, {"b1"}]], [("split", self.SMALL_A, rest)])
+        self.assertEqual(answer["better"], {"change": "stable-after = 55s", "is-rejected": False})
+        now, changed = map(int, re.search(r"a member crashes\D+(\d+) s\D+(\d+) s", answer["text"]).groups())
+        self.assertGreaterEqual(changed - now, 70)
+
+    def test_a_crash_during_a_cut_counts_as_an_indirect_connection(self):
+        faults = [("split", self.SMALL_C, self.SMALL_A | self.SMALL_B), ("crash", ["b1"], [])]
+        answer = self.replayed("9-cut-then-crash", [], faults)
+        self.assertIn("took 127.11.2.11 for indirectly connected", answer["text"])
+        self.assertNotRegex(answer["text"], "unstable|quarantined|stay unreachable")
+
+    def test_one_isolated_member_of_fifteen(self):
+        rest = (self.ZONE_A | self.ZONE_B | self.ZONE_C) - {"a1"}
+        self.replayed("15-member-cut", [[rest, {"a2"}]], [("split", ["a1"], rest)])
+
+    def test_three_crashes(self):
+        answer = self.replayed("15-crashes-apart", [], [("crash", [node], []) for node in ("a5", "b5", "c5")])
+        self.assertEqual([one["is-lost"] for one in answer["state"]["unknown"]], [True] * 3)
+        self.assertIn("check whether they still run", answer["text"])
+
+    def test_a_cut_that_heals_too_late(self):
+        rest = self.ZONE_A | self.ZONE_B
+        self.replayed("15-heal-18", [[rest, {"a1"}]], [("split", self.ZONE_C, rest)])
+
+    def test_three_sides(self):
+        faults = [("split", self.ZONE_A, self.ZONE_B | self.ZONE_C), ("link", self.ZONE_B, self.ZONE_C)]
+        self.assertIn("the network splits into 3 sides", self.replayed("15-three-way", [], faults)["text"])
+
+    def test_the_survivors_of_each_earlier_recording_are_the_one_cluster(self):
+        for folder in (path for path in (FOLDER / "pekko").iterdir() if path.is_dir()):
+            name = f"pekko/{folder.name}"
+            truth, state = truth_of(name), replay(name, folder, "--from", "2030-01-01T00:00:00")["state"]
+            survivors = [{truth["addresses"][letter] for letter in truth["survivors"]}] if truth["survivors"] else []
+            self.assertEqual([set(one["members"]) for one in state["clusters"]], survivors, name)
 
 
 def records_of(name):
