@@ -1,4 +1,4 @@
-// Tests the messages for mistakes in a protocol. docs/extending/api.md lists them.
+// Tests the messages for mistakes in a protocol.
 
 #include <SQLiteCpp/SQLiteCpp.h>
 #include <unistd.h>
