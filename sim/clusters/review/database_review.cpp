@@ -27,8 +27,11 @@ constexpr Text kDeniedFailsafe{
     "{} ({}) does not show that each server may call the others, so failsafe_mode does nothing in the runs. If the list has all servers, {}.",
     "{} ({}) no muestra que cada servidor pueda llamar a los demás, así que failsafe_mode no actúa en las ejecuciones. Si la lista incluye todos los servidores, {}."};
 constexpr Text kCrowdedHost{
-    "By their addresses, {0} of the {1} {2} share a host ({3}). No failover is possible without that host, so give each its own.",
-    "Según sus direcciones, {0} de los {1} {2} comparten máquina ({3}). Sin ella no es posible ningún relevo, así que dé a cada uno la suya."};
+    "By their addresses, {0} of the {1} {2} share a host ({3}). No failover is possible without that host, so give each its own, and review that layout.",
+    "Según sus direcciones, {0} de los {1} {2} comparten máquina ({3}). Sin ella no es posible ningún relevo, así que dé a cada uno la suya y revise esa distribución."};
+constexpr Text kPrimaryIsThere{
+    "The runs have the primary on that host. If it is elsewhere, a cut can cause a failover and lose writes.",
+    "En las ejecuciones, el primario está en esa máquina. Si está en otra, un corte puede causar un relevo y perder escrituras."};
 constexpr Text kOfWrapper{"If these files belong to a chart, an operator or a template, {}.",
                           "Si estos archivos son de un chart, un operador o una plantilla, {}."};
 
@@ -78,10 +81,12 @@ void add_facts_of_files(const advice::ClusterRequest& request, const advice::Clu
   }
   const config::Hosts& hosts = settings.layout.hosts;
   if (const auto most = std::ranges::max_element(hosts, {}, &config::Host::arbiters);
-      most != hosts.end() && most->arbiters > 1 && 2 * most->arbiters >= cluster.arbiters.size())
+      most != hosts.end() && most->arbiters > 1 && 2 * most->arbiters >= cluster.arbiters.size()) {
     review.remarks.push_back(say(kCrowdedHost, most->arbiters, cluster.arbiters.size(),
                                  advice::subject_of(cluster.system).arbiters(),
                                  config::place_text(settings.layout.origin)));
+    if (most->servers > 0) review.remarks.push_back(say(kPrimaryIsThere));
+  }
   if (const std::vector<std::string>& others = settings.other_primaries; !others.empty()) {
     review.scope = say(kOnePrimary, shown(settings.root));
     review.remarks.push_back(say(

@@ -169,7 +169,10 @@ class AnswerMaker {
     if (!review_.unsafe_cuts.empty()) return words_(kCutsAreSafe);
     if (before.lost && focus_.lost) return words_(kThenLoses, Wording::loss(focus_.lost, study_));
     if (before.lost) return as_paragraph({words_(kThenLosesNone), words_.loss_aside(advice_.focus)});
-    return !before.missed.empty() && focus_.missed.empty() ? words_(kMeetsGoal) : "";
+    // The table leaves out the faults that lose a disk, although a change can make them lose writes.
+    const std::string aside = words_.loss_aside(advice_.focus);
+    return as_paragraph({!before.missed.empty() && focus_.missed.empty() ? words_(kMeetsGoal) : "",
+                         aside == words_.loss_aside(*present_) ? "" : aside});
   }
 
   /// The change may leave the restart that the verdict names first.

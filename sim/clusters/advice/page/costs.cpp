@@ -25,9 +25,10 @@ constexpr Text kLimitUpTo{"up to {}", "hasta {}"}, kLimitOver{"over {}", "más d
     kNoLimit{"none", "ninguna"}, kPauseGives{"a pause that can give {}", "una pausa que puede dar {}"};
 constexpr Text kEachCommit{"each commit", "cada confirmación"};
 /// By CommitPath.
-constexpr Text kCommitPaths[] = {{"stays in memory", "se queda en memoria"},
-                                 {"goes to the primary's disk", "va al disco del primario"},
-                                 {"also waits for a replica", "espera además a una réplica"}};
+constexpr Text kCommitPaths[] = {
+    {"stays in memory", "se queda en memoria"},
+    {"also goes to the primary's log file", "va además al archivo de registro del primario"},
+    {"also waits for a replica", "espera además a una réplica"}};
 constexpr Text kOutageIn{"the outage in {} faults (*)", "la parada en {} fallos (*)"},
     kDelayedFaults{"(*) These faults: {}.", "(*) Son estos fallos: {}."};
 
@@ -64,7 +65,8 @@ class CostTable {
     std::vector<Comparison> others = compare(from_, to_, study_);
     std::ranges::stable_sort(others, std::greater{}, [&](const Comparison& one) {
       const Outcome& now = one.now.worst;
-      return std::tuple(now.ending >= Ending::degraded && std::ranges::count(first, one.of.fault) > 0,
+      return std::tuple(one.gain == Growth::ending,
+                        now.ending >= Ending::degraded && std::ranges::count(first, one.of.fault) > 0,
                         now.ending, study_.faults[one.of.fault].must_survive, now.lost);
     });
     for (const Comparison& one : others)
