@@ -73,7 +73,7 @@ config::Values apply_logged(const Incident& incident, const logs::Logs& logs, bo
 }
 
 /// Returns the strategies that could have written these lines.
-std::vector<std::string> possible_strategies(const Incident& incident) {
+std::vector<std::string> possible_strategies(const Incident& incident, const logs::Logs& logs) {
   if (incident.has(Kind::auto_downs)) return {"auto-down"};
   if (incident.has(Kind::lease_won) || incident.has(Kind::lease_lost) ||
       std::ranges::any_of(incident.seen,
@@ -81,12 +81,15 @@ std::vector<std::string> possible_strategies(const Incident& incident) {
     return {"lease-majority"};
   if (incident.has(Kind::decision) || incident.has(Kind::resolver_waits))
     return {"keep-majority", "keep-oldest", "static-quorum", "down-all"};
+  if (std::ranges::any_of(logs.events, [](const logs::Event& e) { return logs::is_of_resolver(e.kind); }))
+    return {"keep-majority"};
   return {"none", "keep-majority"};
 }
 
-std::vector<Model> with_guessed_strategies(const Model& known, const Incident& incident) {
+std::vector<Model> with_guessed_strategies(const Model& known, const Incident& incident,
+                                           const logs::Logs& logs) {
   std::vector<Model> models;
-  for (const std::string& strategy : possible_strategies(incident)) {
+  for (const std::string& strategy : possible_strategies(incident, logs)) {
     Model& model = models.emplace_back(known);
     model.parameters = config::with_strategy(known.parameters, strategy);
     if (strategy != "auto-down")
@@ -143,7 +146,7 @@ std::vector<Model> akka_models(Model known, const Incident& incident, const logs
                        (incident.has(Kind::decision) && !parameters.has_resolver()) ||
                        (incident.has(Kind::auto_downs) && parameters.strategy != "auto-down");
   std::vector<Model> timed, models;
-  for (const Model& model : guesses ? with_guessed_strategies(known, incident) : std::vector{known})
+  for (const Model& model : guesses ? with_guessed_strategies(known, incident, logs) : std::vector{known})
     if (guesses && (!stated.contains(config::kStableAfter) || !model.parameters.has_resolver()))
       add_guessed_waits(model, incident, timed);
     else timed.push_back(model);

@@ -8,6 +8,7 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
+#include "sim/clusters/logs/timestamp.hpp"
 
 namespace netsplit::incident {
 namespace {
@@ -15,11 +16,20 @@ namespace {
 using logs::Event;
 
 constexpr Text kStopAllButOne{
-    "The clusters will not merge by themselves. Keep one cluster, and stop the members of every other one now. Start them again when they can reach it through their seed nodes.",
-    "Los clústeres no se unirán por sí solos. Conserve un clúster y detenga ya los miembros de los demás. Vuelva a arrancarlos cuando puedan alcanzarlo a través de sus nodos semilla."};
+    "The clusters will not merge by themselves. Keep one, usually the original or the largest, and stop the members of every other one now. Start them again when they can reach it through their seed nodes.",
+    "Los clústeres no se unirán por sí solos. Conserve uno, normalmente el original o el mayor, y detenga ya los miembros de los demás. Vuelva a arrancarlos cuando puedan alcanzarlo a través de sus nodos semilla."};
+constexpr Text kBlocks{
+    "While a member is unreachable, no member comes up or leaves, and no singleton moves.",
+    "Mientras haya un miembro inalcanzable, ningún miembro se da de alta ni sale, y ninguna instancia única se traslada."};
+constexpr Text kWaitForResolver{
+    "The resolver decides once nothing has changed for stable-after. Down no member before that.",
+    "El resolutor decide cuando nada ha cambiado durante stable-after. No dé de baja a ningún miembro antes."};
 constexpr Text kRepairOrDown{
-    "While a member is unreachable, no member joins or leaves, and no singleton moves. Repair the fault, or stop the members of one side and then down them.",
-    "Mientras haya un miembro inalcanzable, ningún miembro entra ni sale, y ninguna instancia única se traslada. Repare el fallo, o detenga los miembros de un lado y después deles de baja."};
+    "No line shows a resolver. Repair the fault, or make sure that the members which you give up have stopped. Then down them with PUT /cluster/members/ADDRESS and operation=Down.",
+    "Ninguna línea muestra un resolutor. Repare el fallo, o asegúrese de que los miembros a los que renuncia están detenidos. Después deles de baja con PUT /cluster/members/DIRECCIÓN y operation=Down."};
+constexpr Text kMayBeSecond{
+    "This cluster was founded at {}. If a member of the former one still runs, there are TWO clusters.",
+    "Este clúster se fundó a las {}. Si sigue en marcha algún miembro del anterior, hay DOS clústeres."};
 constexpr Text kStartAgain{"Start the members again when they can all reach each other.",
                            "Vuelva a arrancar los miembros cuando todos puedan alcanzarse entre sí."};
 constexpr Text kWithoutInfo{
@@ -30,8 +40,8 @@ constexpr Text kWithoutInfo{
 constexpr double kClockError = 2;
 /// A process writes its last line so soon after its downing.
 constexpr double kLongestExit = 60;
-/// A suspicion follows the last sign of life by about so much.
-constexpr double kUsualDetection = 10;
+/// Auto-down and an operator take so long to down a whole side.
+constexpr double kLongestDowning = 30;
 constexpr double kNever = -1e18;
 
 enum class Phase : std::uint8_t { starting, member, stopped };
@@ -44,20 +54,30 @@ struct Life {
   /// Only for a member: its position in MemberTracker::groups_, and the member that welcomed it.
   std::size_t group = 0;
   NodeId sponsor = kNobody;
-  /// The members that it cannot reach, each with the time of the line.
-  std::map<NodeId, double> suspects{};
+  /// The members that it cannot reach, and those that it or its leader has downed.
+  NodeSet suspects{}, expelled{};
+  /// The time of its last line about each member that it has downed itself.
+  std::map<NodeId, double> downings{};
   /// Its last known line, and the last one in which it downed or removed others and stayed itself.
   double last_event = kNever, last_expulsion = kNever;
+  /// From then on, only its own lines show that it still runs: it was downed, or its leader has downed
+  /// itself.
+  double doubted_at = kNever;
+  /// The last time at which a member of its own side lost it, unless one has reached it again.
+  double suspected_at = kNever;
   bool was_downed = false;
+  /// Its JVM shuts down. It may still act as the leader.
+  bool is_ending = false;
+  /// It has started or joined, and no line shows a downing of the former process.
+  bool replaces_member = false;
 };
 
 /// Members of which none has downed another.
 struct Group {
   std::optional<Event> founding{};
-  /// From then on, only a line of its own members shows that it still runs.
-  double in_doubt_since = kNever;
-  /// The member whose downing has made the group. Its further downings within a moment add to it.
-  NodeId expelled_by = kNobody;
+  /// The position of the group from which it descends. That of a founded group is its own.
+  std::size_t root = 0;
+  bool was_downed = false;
 };
 
 class MemberTracker {
@@ -67,50 +87,73 @@ class MemberTracker {
     for (const Event& event : events) {
       first_kinds_.try_emplace(event.node, event.kind);
       if (logs::is_info(event.kind)) insert(with_info_, event.node);
+      has_resolver_ = has_resolver_ || logs::is_of_resolver(event.kind);
     }
     for (const Event& event : events) follow(event);
+    for (auto& [node, life] : lives_)
+      if (life.is_ending) stop(life, until);
+    separate_unlogged_founders();
     follow_sponsors();
   }
 
   EndState state() const {
     EndState state;
-    std::vector<RunningCluster> clusters(groups_.size());
+    std::vector<NodeSet> members(groups_.size());
     for (const auto& [node, life] : lives_) {
       if (life.phase != Phase::member) {
         insert(life.phase == Phase::stopped ? state.stopped : state.joining, node);
         continue;
       }
-      const bool is_in_cluster = runs(life.group);
-      if (is_in_cluster) insert(clusters[life.group].members, node);
-      if (is_in_cluster) add_suspicion(node, unreachable_members(life), state.suspicions);
-      const std::optional<double> last_line = last_line_of(logs_.nodes[node.index()], until_);
-      const bool is_lost = is_in_cluster ? has_fallen_silent(node, last_line) : life.was_downed;
-      if (is_lost || !is_in_cluster || !last_line) state.unknown.push_back({node, is_lost, last_line});
+      const bool is_silent = has_fallen_silent(node);
+      const bool is_in_cluster =
+          runs(life.group) && !(is_silent && life.was_downed && (last_line(node) || is_missed(node)));
+      if (is_in_cluster) insert(members[life.group], node);
+      const bool is_lost = is_in_cluster ? is_silent && is_missed(node) : is_silent || life.was_downed;
+      if (is_lost || !is_in_cluster || !last_line(node))
+        state.unknown.push_back({node, is_lost, last_line(node)});
     }
-    for (std::size_t g = 0; g < groups_.size(); ++g)
-      if (!clusters[g].members.empty()) state.clusters.push_back({clusters[g].members, groups_[g].founding});
-    if (state.is_split()) state.notes.push_back(say(kStopAllButOne));
-    else if (!state.suspicions.empty()) state.notes.push_back(say(kRepairOrDown));
-    else if (state.clusters.empty() && state.unknown.empty() && state.joining.empty())
-      state.notes.push_back(say(kStartAgain));
-    if (with_info_.empty() && !(state.stopped.empty() && state.unknown.empty() && state.suspicions.empty()))
-      state.notes.push_back(say(kWithoutInfo));
+    for (std::size_t g = 0; g < groups_.size(); ++g) {
+      if (!members[g].empty()) state.clusters.push_back({members[g], groups_[g].founding});
+      for (const NodeId node : members[g])
+        if (!has_fallen_silent(node))
+          add_suspicion(node, set_intersection(lives_.at(node).suspects, members[g]), state.suspicions);
+    }
+    state.notes = notes_on(state);
     return state;
   }
 
  private:
+  std::vector<UserText> notes_on(const EndState& state) const {
+    std::vector<UserText> notes;
+    if (state.is_split()) notes.push_back(say(kStopAllButOne));
+    else if (!state.suspicions.empty())
+      notes = {say(kBlocks), say(has_resolver_ ? kWaitForResolver : kRepairOrDown)};
+    else if (state.clusters.empty() && state.unknown.empty() && state.joining.empty())
+      notes.push_back(say(kStartAgain));
+    if (state.clusters.size() == 1 && state.clusters.front().founding && has_older_unknown(state))
+      notes.push_back(say(kMayBeSecond, logs::clock_text(state.clusters.front().founding->time)));
+    if (with_info_.empty() && !(state.stopped.empty() && state.unknown.empty() && state.suspicions.empty()))
+      notes.push_back(say(kWithoutInfo));
+    return notes;
+  }
+
+  bool has_older_unknown(const EndState& state) const {
+    const auto root_of = [&](NodeId node) { return groups_[lives_.at(node).group].root; };
+    return std::ranges::any_of(state.unknown, [&](const UnknownNode& one) {
+      return root_of(one.node) < root_of(state.clusters.front().members.front());
+    });
+  }
+
   void follow(const Event& event) {
     switch (event.kind) {
-      case Kind::starts: lives_[event.node] = {.phase = Phase::starting, .since = event.time}; return;
+      case Kind::starts: return start(event);
       case Kind::founds: return found(event);
       case Kind::welcomed: return welcome(event);
       default: break;
     }
     Life& own = writer_of(event);
-    if (own.phase != Phase::member) {
-      if (event.kind == Kind::terminates) stop(own, event.time);
-      return;
-    }
+    own.is_ending = own.is_ending || event.kind == Kind::terminates;
+    if (own.phase != Phase::member) return;
     own.last_event = event.time;
     if (!logs::is_beside_cluster(event.kind)) meet_named_members(event, own.group);
     follow_member(event, own);
@@ -118,11 +161,10 @@ class MemberTracker {
 
   void follow_member(const Event& event, Life& own) {
     switch (event.kind) {
-      case Kind::unreachable:
-        for (const NodeId peer : event.peers) own.suspects.try_emplace(peer, event.time);
-        return;
+      case Kind::unreachable: return follow_suspicion(event, own);
       case Kind::reachable:
-        for (const NodeId peer : event.peers) own.suspects.erase(peer);
+        own.suspects = set_difference(own.suspects, event.peers);
+        for (const NodeId peer : event.peers) lives_.at(peer).suspected_at = kNever;
         return;
       case Kind::resolver_rests: return own.suspects.clear();
       case Kind::decision:
@@ -131,7 +173,7 @@ class MemberTracker {
       case Kind::removes: return follow_downing(event, own);
       // Only the leader logs a removal, but each member quarantines the removed one.
       case Kind::quarantines:
-        if (own.suspects.contains(event.peers.front())) expel(event, own.group);
+        if (contains(own.suspects, event.peers.front())) expel(event, own);
         return;
       case Kind::up:
       case Kind::weakly_up: return follow_admission(event, own.group);
@@ -139,8 +181,7 @@ class MemberTracker {
         if (Life& leaver = lives_.at(event.peers.front()); is_in(leaver, own.group)) stop(leaver, event.time);
         return;
       case Kind::shuts_down:
-      case Kind::exits:
-      case Kind::terminates: return stop(own, event.time);
+      case Kind::exits: return stop(own, event.time);
       default: return;
     }
   }
@@ -151,19 +192,30 @@ class MemberTracker {
 
   static void stop(Life& life, double time) { life = {.phase = Phase::stopped, .since = time}; }
 
-  /// The group of a member whose start no line shows: the oldest one that has members.
+  std::optional<double> last_line(NodeId node) const {
+    return last_line_of(logs_.nodes[node.index()], until_);
+  }
+
+  /// The group of a member whose start no line shows: the oldest one that has members and was not downed.
   std::size_t original_group() {
     std::size_t oldest = groups_.size();
     for (const auto& [node, life] : lives_)
-      if (life.phase == Phase::member && groups_[life.group].expelled_by == kNobody)
+      if (life.phase == Phase::member && !groups_[life.group].was_downed)
         oldest = std::min(oldest, life.group);
-    if (oldest == groups_.size()) groups_.emplace_back();
-    return oldest;
+    return oldest < groups_.size() ? oldest : new_cluster({});
+  }
+
+  std::size_t new_cluster(const std::optional<Event>& founding) {
+    groups_.push_back({founding, groups_.size()});
+    return groups_.size() - 1;
   }
 
   Life& admit(NodeId node, std::size_t group, double time) {
     INVARIANT(group < groups_.size(), "a member has a group");
-    for (auto& [other, life] : lives_) life.suspects.erase(node);
+    for (auto& [other, life] : lives_) {
+      erase(life.suspects, node);
+      erase(life.expelled, node);
+    }
     return lives_[node] = {.since = time, .group = group};
   }
 
@@ -184,121 +236,175 @@ class MemberTracker {
       lives_.try_emplace(member.node, Life{.group = group});
   }
 
-  void found(const Event& event) {
-    // A log that began earlier without a start belongs to a member of an older cluster.
-    for (const auto& [node, kind] : first_kinds_)
-      if (!lives_.contains(node) && !is_start(kind) &&
-          last_line_of(logs_.nodes[node.index()], event.time - kClockError))
-        admit(node, original_group(), kNever);
-    groups_.push_back({event});
-    admit(event.node, groups_.size() - 1, event.time).last_event = event.time;
+  void start(const Event& event) {
+    const auto former = lives_.find(event.node);
+    const bool was_member =
+        former != lives_.end() && former->second.phase == Phase::member && !former->second.was_downed;
+    lives_[event.node] = {.phase = Phase::starting, .since = event.time, .replaces_member = was_member};
   }
 
-  static bool is_start(Kind kind) {
-    return kind == Kind::starts || kind == Kind::resolver_starts || kind == Kind::founds ||
-           kind == Kind::welcomed;
+  void found(const Event& event) {
+    // A log that began earlier without a start belongs to a member of an older cluster.
+    constexpr Kind kStarts[] = {Kind::starts, Kind::resolver_starts, Kind::founds, Kind::welcomed};
+    for (const auto& [node, kind] : first_kinds_)
+      if (!lives_.contains(node) && std::ranges::count(kStarts, kind) == 0 &&
+          last_line_of(logs_.nodes[node.index()], event.time - kClockError))
+        admit(node, original_group(), kNever);
+    admit(event.node, new_cluster(event), event.time).last_event = event.time;
   }
 
   void welcome(const Event& event) {
     const NodeId sponsor = event.peers.front();
-    const auto known = lives_.find(sponsor);
-    const std::size_t group = known != lives_.end() && known->second.phase == Phase::member
-                                  ? known->second.group
-                                  : original_group();
-    lives_.try_emplace(sponsor, Life{.group = group});
-    Life& own = admit(event.node, group, event.time);
+    if (!lives_.contains(sponsor) || lives_.at(sponsor).phase != Phase::member)
+      admit(sponsor, original_group(), event.time);
+    const bool replaces_member = lives_.contains(event.node) && lives_.at(event.node).replaces_member;
+    Life& own = admit(event.node, lives_.at(sponsor).group, event.time);
+    own.replaces_member = replaces_member;
     own.sponsor = sponsor;
     own.last_event = event.time;
   }
 
-  /// The leader's line counts if the new member's own log has not shown where it is.
+  /// The leader's line shows the cluster of a member whose own log, or whose sponsor's, is missing.
   void follow_admission(const Event& event, std::size_t group) {
-    const Life& guest = lives_.at(event.peers.front());
-    const bool is_placed = guest.phase == Phase::member ? guest.group == group || shows_running(guest)
-                                                        : event.time < guest.since + kClockError;
-    if (!is_placed) admit(event.peers.front(), group, event.time);
+    Life& guest = lives_.at(event.peers.front());
+    if (guest.phase == Phase::member && !guest.was_downed) guest.group = group;
+    else if (!is_in(guest, group) && event.time > guest.since + kClockError)
+      admit(event.peers.front(), group, event.time);
   }
 
+  /// A subject that has lost other members than the observer has is on the other side of a cut.
+  void follow_suspicion(const Event& event, Life& own) {
+    for (const NodeId peer : event.peers) {
+      Life& subject = lives_.at(peer);
+      if (is_in(subject, own.group) &&
+          (subject.suspects.empty() || !set_intersection(subject.suspects, own.suspects).empty()))
+        subject.suspected_at = event.time;
+      insert(own.suspects, peer);
+    }
+  }
+
+  /// The downings of a leader that downs itself may never spread, so they divide no group.
   void follow_downing(const Event& event, Life& own) {
     const std::size_t group = own.group;
     if (!event.downs_itself && !contains(event.peers, event.node)) {
       if (!event.peers.empty()) own.last_expulsion = event.time;
-    } else {
-      stop(own, event.time);
-      if (event.peers.size() > 1) groups_[group].in_doubt_since = event.time;
+      return expel(event, own);
     }
-    expel(event, group);
+    stop(own, event.time);
+    for (auto& [node, life] : lives_) {
+      if (event.peers.size() < 2 || !is_in(life, group)) continue;
+      life.doubted_at = event.time;
+      life.was_downed = life.was_downed || contains(event.peers, node);
+    }
   }
 
   /// A peer in another group has been expelled already, or its address has a new process.
-  void expel(const Event& event, std::size_t group) {
+  void expel(const Event& event, Life& own) {
     for (const NodeId peer : event.peers) {
       Life& life = lives_.at(peer);
-      life.was_downed = life.phase == Phase::member;
-      if (!is_in(life, group)) continue;
-      if (groups_.back().expelled_by != event.node ||
-          event.time > groups_.back().in_doubt_since + kClockError)
-        groups_.push_back({groups_[group].founding, event.time, event.node});
-      life.group = groups_.size() - 1;
+      life.replaces_member = false;
+      if (life.phase != Phase::member || groups_[life.group].root != groups_[own.group].root) continue;
+      life.was_downed = true;
+      insert(own.expelled, peer);
+      if (life.group == own.group) {
+        groups_.push_back({groups_[own.group].founding, groups_[own.group].root, true});
+        life.group = groups_.size() - 1;
+        life.doubted_at = event.time;
+      }
+      own.downings[peer] = event.time;
+      for (const auto& [other, time] : own.downings)
+        if (event.time < time + kLongestDowning) join_sides(lives_.at(other), life, own);
     }
+    // A removal needs the agreement of all that remain.
+    for (auto& [node, life] : lives_)
+      if (event.kind == Kind::removes && is_in(life, own.group)) {
+        life.expelled = set_union(life.expelled, own.expelled);
+        if (!contains(own.suspects, node)) life.suspected_at = kNever;
+      }
+  }
+
+  /// Members that one leader downs at about the same time are one side, unless they have lost each other.
+  void join_sides(const Life& one, const Life& other, const Life& leader) {
+    const std::size_t kept = std::min(one.group, other.group), joined = std::max(one.group, other.group);
+    const auto are_rivals = [&](NodeSet Life::* lost) {
+      return has_lost(kept, joined, lost) || has_lost(joined, kept, lost);
+    };
+    if (kept == joined || one.phase != Phase::member || !one.was_downed || one.group == leader.group ||
+        are_rivals(&Life::expelled) || are_rivals(&Life::suspects))
+      return;
+    for (auto& [node, life] : lives_)
+      if (is_in(life, joined)) life.group = kept;
+  }
+
+  /// Whether a member of the group has one of the other group in that set.
+  bool has_lost(std::size_t group, std::size_t other, NodeSet Life::* lost) const {
+    return std::ranges::any_of(lives_, [&](const auto& one) {
+      return is_in(one.second, group) && std::ranges::any_of(one.second.*lost, [&](NodeId peer) {
+               return is_in(lives_.at(peer), other);
+             });
+    });
+  }
+
+  /// A cluster admits no second process at an address. So a sponsor that it has lost, and whose log is
+  /// missing, has restarted and founded another one.
+  void separate_unlogged_founders() {
+    std::map<NodeId, std::size_t> founded;
+    for (const auto& [node, life] : lives_) {
+      if (life.phase != Phase::member || !life.replaces_member || last_line(life.sponsor)) continue;
+      if (const Life& sponsor = lives_.at(life.sponsor);
+          is_in(sponsor, life.group) && sponsor.suspected_at < life.since && is_missed(life.sponsor) &&
+          !founded.contains(life.sponsor))
+        founded[life.sponsor] = new_cluster({});
+    }
+    for (auto& [node, life] : lives_)
+      if (founded.contains(node) || (life.replaces_member && founded.contains(life.sponsor)))
+        life.group = founded.at(founded.contains(node) ? node : life.sponsor);
   }
 
   /// If two sides down each other, neither names a member that has joined one of them during the cut.
   void follow_sponsors() {
-    for (bool has_moved = true; std::exchange(has_moved, false);)
+    // A new member can welcome the next one.
+    constexpr std::size_t kLongestChain = 3;
+    for (std::size_t round = 0; round < kLongestChain; ++round)
       for (auto& [node, life] : lives_) {
         if (life.phase != Phase::member || life.was_downed || life.sponsor == kNobody) continue;
-        const Life& sponsor = lives_.at(life.sponsor);
-        if (sponsor.phase != Phase::member || sponsor.since > life.since || sponsor.group <= life.group ||
-            !has_expelled(sponsor.group))
-          continue;
-        life.group = sponsor.group;
-        has_moved = true;
+        if (const Life& sponsor = lives_.at(life.sponsor);
+            sponsor.phase == Phase::member && sponsor.since <= life.since &&
+            has_lost(sponsor.group, life.group, &Life::expelled))
+          life.group = sponsor.group;
       }
   }
 
-  bool has_expelled(std::size_t group) const {
-    return std::ranges::any_of(lives_, [&](const auto& one) {
-      return is_in(one.second, group) && one.second.last_expulsion >= groups_[group].in_doubt_since;
+  /// Whether a member of its own group cannot reach it.
+  bool is_missed(NodeId node) const {
+    return std::ranges::any_of(lives_, [&](const auto& other) {
+      return is_in(other.second, lives_.at(node).group) && contains(other.second.suspects, node);
     });
   }
 
-  /// Whether a known line shows that the member has outlived the doubt about its group.
-  bool shows_running(const Life& life) const {
-    const double since = groups_[life.group].in_doubt_since;
-    return life.last_event != kNever &&
-           (life.last_expulsion >= since || life.last_event > since + kClockError);
+  /// Whether its own log shows that it has outlived every doubt.
+  bool shows_running(NodeId node) const {
+    const Life& life = lives_.at(node);
+    const std::optional<double> last = last_line(node);
+    if (!last || has_fallen_silent(node)) return false;
+    if (life.doubted_at == kNever || life.last_expulsion >= life.doubted_at) return true;
+    // Without the level INFO, a log lacks the line of a shutdown. An unknown line can come from a supervisor,
+    // so it counts only after the member has noticed the fault.
+    return contains(with_info_, node) &&
+           (life.suspects.empty() ? life.last_event : std::max(life.last_event, *last)) >
+               life.doubted_at + kClockError;
   }
 
   bool runs(std::size_t group) const {
-    const double since = groups_[group].in_doubt_since;
-    return std::ranges::any_of(lives_, [&](const auto& one) {
-      const auto& [node, life] = one;
-      const std::optional<double> last_line = last_line_of(logs_.nodes[node.index()], until_);
-      if (!is_in(life, group) || !last_line) return false;
-      if (since == kNever || life.last_expulsion >= since) return true;
-      // Without the level INFO, a log lacks the line of a shutdown. An unknown line can come from a
-      // supervisor, so it counts only after the member has noticed the fault.
-      return contains(with_info_, node) &&
-             (shows_running(life) || (!life.suspects.empty() && *last_line > since + kClockError));
-    });
+    return std::ranges::any_of(
+        lives_, [&](const auto& one) { return is_in(one.second, group) && shows_running(one.first); });
   }
 
-  NodeSet unreachable_members(const Life& observer) const {
-    NodeSet subjects;
-    for (const auto& [subject, time] : observer.suspects)
-      if (is_in(lives_.at(subject), observer.group)) insert(subjects, subject);
-    return subjects;
-  }
-
-  /// Whether a member of its cluster cannot reach it, and it has given no sign of life since.
-  bool has_fallen_silent(NodeId node, std::optional<double> last_line) const {
+  /// Whether another member has lost it, and it has given no sign of life since.
+  bool has_fallen_silent(NodeId node) const {
     const Life& life = lives_.at(node);
-    return life.suspects.empty() && std::ranges::any_of(lives_, [&](const auto& other) {
-             const auto suspicion = other.second.suspects.find(node);
-             return is_in(other.second, life.group) && suspicion != other.second.suspects.end() &&
-                    last_line.value_or(kNever) < suspicion->second + kUsualDetection;
-           });
+    return life.suspected_at != kNever && life.last_event < life.suspected_at - kClockError &&
+           last_line(node).value_or(kNever) < life.suspected_at + kClockError;
   }
 
   const logs::Logs& logs_;
@@ -306,8 +412,9 @@ class MemberTracker {
   /// The kind of each writer's first line, and the writers that have a line of the level INFO.
   std::map<NodeId, Kind> first_kinds_;
   NodeSet with_info_;
+  bool has_resolver_ = false;
   std::map<NodeId, Life> lives_;
-  /// A group comes after the one from which it was expelled.
+
   std::vector<Group> groups_;
 };
 

@@ -25,7 +25,7 @@ void place_singleton(const SingletonRun& run, EndState& state) {
 }
 
 void check_places(const EndState& state) {
-  NodeSet placed = set_union(state.stopped, state.joining);
+  NodeSet placed = set_union(set_union(state.stopped, state.joining), state.paused);
   for (const UnknownNode& one : state.unknown)
     INVARIANT(!contains(placed, one.node), "a node that has stopped or is joining is not unknown");
   for (const RunningCluster& cluster : state.clusters) {
@@ -50,12 +50,6 @@ std::size_t EndState::singleton_copies() const {
     for (const auto& [singleton, hosts] : cluster.singletons)
       most = std::max(most, copies[singleton] += hosts.size());
   return most;
-}
-
-std::optional<double> last_line_of(const logs::LogNode& node, double until) {
-  const auto after = std::ranges::upper_bound(node.active, until + node.ahead, std::less<double>{});
-  if (after == node.active.begin()) return {};
-  return *std::prev(after) - node.ahead;
 }
 
 void add_suspicion(NodeId observer, const NodeSet& subjects, std::vector<OpenSuspicion>& all) {
@@ -85,8 +79,9 @@ EndState end_state(const logs::Logs& logs, const std::vector<SingletonRun>& sing
       cluster.last_line =
           std::max(cluster.last_line, last_line_of(logs.nodes[member.index()], end).value_or(0));
   for (const SingletonRun& run : singletons)
-    if (state.shows_singletons && run.period.from <= end && (run.is_open || run.period.until > end))
-      place_singleton(run, state);
+    if (state.shows_singletons && run.is_open) place_singleton(run, state);
+  std::ranges::stable_sort(state.clusters, std::greater{},
+                           [](const RunningCluster& one) { return one.members.size(); });
   check_places(state);
   return state;
 }

@@ -38,11 +38,13 @@ struct UnknownNode {
   bool had_singleton = false;
 };
 
-/// A node is in at most one cluster. One that is `stopped` or `joining` is in none, and is not unknown.
+/// A node is in at most one cluster. One that is stopped, joining or paused is in none, and is not unknown.
 struct EndState {
+  /// The largest first.
   std::vector<RunningCluster> clusters{};
   std::vector<OpenSuspicion> suspicions{};
-  NodeSet stopped{}, joining{};
+  /// `paused` wait for a majority, and resume by themselves. The notes say so.
+  NodeSet stopped{}, joining{}, paused{};
   /// In the order of their NodeIds.
   std::vector<UnknownNode> unknown{};
   /// By NodeId.
@@ -56,7 +58,9 @@ struct EndState {
   /// The system's sentences: what the operator must do, and what its logs leave out.
   std::vector<UserText> notes{};
 
-  bool empty() const { return clusters.empty() && stopped.empty() && joining.empty() && unknown.empty(); }
+  bool empty() const {
+    return clusters.empty() && stopped.empty() && joining.empty() && paused.empty() && unknown.empty();
+  }
   bool is_split() const { return clusters.size() > 1; }
   /// Whether the node is in a cluster, and no member has lost it to silence.
   bool runs(NodeId node) const;
@@ -64,7 +68,8 @@ struct EndState {
   std::size_t singleton_copies() const;
 };
 
-/// Requires aligned clocks. Without `until`, it reads all lines. O(events × members).
+/// Requires aligned clocks, and the singletons up to the same time. Without `until`, it reads all lines.
+/// O(events × members).
 EndState end_state(const logs::Logs& logs, const std::vector<SingletonRun>& singletons,
                    std::optional<double> until = {});
 
@@ -82,8 +87,6 @@ struct StateText {
 /// `is_excerpt`: lines may be missing.
 StateText state_text(const EndState& state, const logs::Logs& logs, bool is_excerpt);
 
-/// The last time up to `until` at which the node wrote any line. Nothing if there is none.
-std::optional<double> last_line_of(const logs::LogNode& node, double until);
 /// Adds a suspicion, and joins the groups that then have a subject in common.
 void add_suspicion(NodeId observer, const NodeSet& subjects, std::vector<OpenSuspicion>& all);
 

@@ -13,8 +13,16 @@ namespace netsplit::incident {
 namespace {
 
 constexpr Text kRestartOneSide{
-    "Mnesia does not merge the sides by itself. Choose the side whose data you keep, and restart the other nodes. Their writes since the split are then lost, so save them first.",
-    "Mnesia no une los lados por sí solo. Elija el lado cuyos datos quiere conservar y reinicie los demás nodos. Sus escrituras desde la división se perderán, así que guárdelas antes."};
+    "Mnesia does not merge the sides by itself. Confirm the split with mnesia:system_info(running_db_nodes), or with rabbitmqctl cluster_status. Then repair the network, choose the side whose data you keep, and restart the other nodes. Save their writes first, because the restart discards them.",
+    "Mnesia no une los lados por sí solo. Confirme la división con mnesia:system_info(running_db_nodes), o con rabbitmqctl cluster_status. Después repare la red, elija el lado cuyos datos quiere conservar y reinicie los demás nodos. Guarde antes sus escrituras, porque el reinicio las descarta."};
+constexpr Text kAutohealOpen{"An autoheal has begun, and no line shows its end.",
+                             "Ha empezado un autoheal, y ninguna línea muestra su final."};
+constexpr Text kPausedInMinority{
+    "RabbitMQ has paused on {}, and resumes by itself when a majority is in reach. Repair the network.",
+    "RabbitMQ está en pausa en {}, y se reanuda por sí solo cuando alcanza a una mayoría. Repare la red."};
+constexpr Text kRepairForRabbit{
+    "Repair the fault, and then check rabbitmqctl cluster_status on each node.",
+    "Repare el fallo, y después consulte rabbitmqctl cluster_status en cada nodo."};
 constexpr Text kConnectAgain{
     "Repair the fault, and connect the nodes again with net_adm:ping/1. Each side may have registered the same global names.",
     "Repare el fallo y vuelva a conectar los nodos con net_adm:ping/1. Cada lado puede haber registrado los mismos nombres globales."};
@@ -34,7 +42,7 @@ class LinkTracker {
   }
 
   EndState state() const {
-    EndState state{.stopped = paused_};
+    EndState state{.paused = paused_};
     for (const NodeSet& group : groups()) {
       const bool is_running = std::ranges::any_of(group, [&](NodeId node) { return is_alive(node); });
       if (is_running) state.clusters.push_back({group});
@@ -44,21 +52,41 @@ class LinkTracker {
       }
     }
     std::ranges::sort(state.unknown, {}, &UnknownNode::node);
-    const bool has_gaps = state.is_split() || !state.suspicions.empty();
-    state.may_have_merged = !shows_connections_ && !lost_.empty() && apart_.empty();
-    if (state.may_have_merged) state.notes.push_back(say(kReunionUnlogged));
-    else if (has_gaps) state.notes.push_back(say(apart_.empty() ? kConnectAgain : kRestartOneSide));
+    state.may_have_merged = !is_rabbitmq() && !shows_connections_ && !lost_.empty() && apart_.empty();
+    state.notes = notes_on(state);
     return state;
   }
 
  private:
+  /// RabbitMQ logs each new connection, and makes it by itself.
+  bool is_rabbitmq() const { return logs_.family == config::Family::rabbitmq; }
+
+  std::vector<UserText> notes_on(const EndState& state) const {
+    std::vector<UserText> notes;
+    if (!paused_.empty()) notes.push_back(say(kPausedInMinority, logs::nodes_text(paused_, names_in(logs_))));
+    if (is_healing_ && !apart_.empty()) notes.push_back(say(kAutohealOpen));
+    if (state.may_have_merged) notes.push_back(say(kReunionUnlogged));
+    else if (!state.is_split() && state.suspicions.empty()) return notes;
+    else if (!apart_.empty()) notes.push_back(say(kRestartOneSide));
+    else notes.push_back(say(is_rabbitmq() ? kRepairForRabbit : kConnectAgain));
+    return notes;
+  }
+
   void follow(const logs::Event& event) {
     if (logs::is_beside_cluster(event.kind)) return;
     insert(nodes_, event.node);
     nodes_ = set_union(nodes_, event.peers);
     if (event.kind == Kind::minority) insert(paused_, event.node);
-    // RabbitMQ then restarts the losing side by itself.
-    if (event.kind == Kind::autoheal) apart_.clear();
+    if (event.kind == Kind::autoheal || event.kind == Kind::autoheal_ends)
+      is_healing_ = event.kind == Kind::autoheal;
+    if (event.kind == Kind::autoheal_ends) apart_.clear();
+    // A node that starts takes the tables of the others, although both ends report the partition once more.
+    if (event.kind == Kind::partitioned && !event.is_while_running) {
+      restarts_[event.node] = event.time;
+      std::erase_if(apart_, [&](const NodePair& pair) {
+        return pair.first == event.node || pair.second == event.node;
+      });
+    }
     for (const NodeId peer : event.peers) follow_link(event, std::minmax(event.node, peer));
   }
 
@@ -67,9 +95,14 @@ class LinkTracker {
       lost_.try_emplace(pair, event.time);
     if (event.kind != Kind::node_up && event.kind != Kind::partitioned) return;
     shows_connections_ = shows_connections_ || event.kind == Kind::node_up;
-    // Mnesia reports the partition again with each new connection, unless one of the two has restarted.
+    // While Mnesia stays split, it reports that again with each new connection.
     if (lost_.erase(pair) > 0) apart_.erase(pair);
-    if (event.is_while_running) apart_.insert(pair);
+    const auto has_just_started = [&](NodeId node) {
+      constexpr double kSameStart = 5;  // seconds
+      return restarts_.contains(node) && event.time < restarts_.at(node) + kSameStart;
+    };
+    if (event.is_while_running && !has_just_started(pair.first) && !has_just_started(pair.second))
+      apart_.insert(pair);
     for (const NodeId node : {pair.first, pair.second}) {
       last_contacts_[node] = event.time;
       erase(paused_, node);
@@ -141,8 +174,9 @@ class LinkTracker {
   std::optional<double> first_loss_;
   /// The nodes that Mnesia keeps apart.
   std::set<NodePair> apart_;
-  std::map<NodeId, double> last_contacts_;
-  bool shows_connections_ = false;
+  /// The times of the last new connection of each node, and of its last start after a partition.
+  std::map<NodeId, double> last_contacts_, restarts_;
+  bool shows_connections_ = false, is_healing_ = false;
 };
 
 }  // namespace

@@ -13,7 +13,7 @@ namespace {
 
 constexpr Text kSourceWriters{"netsplit takes {}.", "netsplit atribuye {}."},
     kSourceIs{"{} for {}", "{} a {}"}, kNextSource{"{}, {}", "{}, {}"},
-    kMoreSources{"{}, and has {} more files", "{}, y tiene {} archivos más"};
+    kMoreSources{"{0}, and has {1} more {1:file|files}", "{0}, y tiene {1} {1:archivo|archivos} más"};
 constexpr Text kSharedSource{
     "{0} has the lines of {1}. {2} {2:line there names|lines there name} no writer. Export the name of the pod, or one file for each node.",
     "{0} tiene las líneas de {1}. {2} {2:línea no nombra|líneas no nombran} a su autor. Exporte el nombre del pod, o un archivo por nodo."};
@@ -53,6 +53,14 @@ constexpr Text kDownedAllInstead{
     kHadReported{
         ", because {0:it was|they were} unreachable and had reported others as unreachable",
         ", porque {0:era inalcanzable y había|eran inalcanzables y habían} marcado a otros como inalcanzables"};
+/// The gaps are the writer and the place of the first such line.
+constexpr std::pair<Kind, Text> kReactions[] = {
+    {Kind::partial_partition,
+     {"RabbitMQ on {} found a partial partition, and closed a further connection on purpose ({}).",
+      "RabbitMQ en {} detectó una partición parcial y cerró a propósito otra conexión ({})."}},
+    {Kind::autoheal_ends,
+     {"An autoheal restarted RabbitMQ on the losing side, which discards that side's changes ({1}).",
+      "Un autoheal reinició RabbitMQ en el lado perdedor, lo que descarta los cambios de ese lado ({1})."}}};
 constexpr Text kAtMoment{"at {}", "a las {}"}, kFromUntil{"from {} to {}", "entre las {} y las {}"};
 
 bool is_about_singleton(const logs::Event& event) {
@@ -112,6 +120,9 @@ UserText downing_of_all(const std::vector<logs::Event>& events, const logs::Logs
 std::vector<UserText> proven_facts(const std::vector<logs::Event>& events, const EndState& state,
                                    const logs::Logs& logs) {
   std::vector<UserText> facts{longest_stall(events, logs), downing_of_all(events, logs)};
+  for (const auto& [kind, sentence] : kReactions)
+    if (const auto line = std::ranges::find(events, kind, &logs::Event::kind); line != events.end())
+      facts.push_back(say(sentence, logs::nodes_text({line->node}, state.names), place_of(*line, logs)));
   for (const logs::Event& event : events) {
     const auto is_its_founding = [&](const RunningCluster& cluster) {
       return cluster.founding && cluster.founding->node == event.node && cluster.founding->time == event.time;

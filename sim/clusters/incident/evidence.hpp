@@ -21,8 +21,8 @@ UserText singleton_doubt(const logs::Logs& logs, const Period& period);
 /// while a node starts.
 bool has_signs_of_trouble(const logs::Logs& logs);
 
-/// States the longest stall, a second cluster that a member has founded, and a decision that has downed all
-/// members in place of a few. Each needs only one line.
+/// States the longest stall, a second cluster that a member has founded, and the reactions that explain a
+/// harm. Each needs only one line.
 std::vector<UserText> proven_facts(const std::vector<logs::Event>& events, const EndState& state,
                                    const logs::Logs& logs);
 

@@ -127,8 +127,7 @@ std::vector<Contradiction> contradictions(const Fault& fault, const Incident& in
   const auto add = [&](const Contradiction& line) {
     if (found.empty() || std::abs(line.time - found.back().time) >= 1) found.push_back(line);
   };
-  if (fault.spans.front().start < incident.last_contact - margin)
-    add({incident.last_contact, kNobody, incident.events.front().peers.front()});
+
   const bool stops_nodes = fault.those.empty();
   for (const NodeId node : stops_nodes ? fault.these : NodeSet{})
     for (const double time : incident.members[node.index()].active)
@@ -140,6 +139,20 @@ std::vector<Contradiction> contradictions(const Fault& fault, const Incident& in
                      : fault.hits(event.peers.front(), event.node)))
       add({event.time, event.node, event.peers.front()});
   return found;
+}
+
+/// Whether a single line makes the fault impossible.
+bool is_excluded(const Fault& fault, const Incident& incident, const Model& model) {
+  const Span& span = fault.spans.front();
+  if (span.start < incident.last_contact - model.slack() - 1) return true;
+  // Both nodes have run from their loss of each other until Mnesia's first report. It repeats the report if
+  // one of them restarts later.
+  const auto report = std::ranges::find_if(incident.events, [&](const logs::Event& line) {
+    return line.kind == Kind::partitioned &&
+           (contains(fault.these, line.node) || !set_intersection(fault.these, line.peers).empty());
+  });
+  return fault.is_crash() && report != incident.events.end() && report->is_while_running &&
+         span.start < report->time && span.end.value_or(report->time) > report->time - model.slack();
 }
 
 void judge_fit(const Incident& incident, Fit& fit) {
@@ -249,14 +262,7 @@ Fit compare(const Run& run, const Incident& incident, const Model& model, const 
 }
 
 bool is_refuted(const Fault& fault, const Incident& incident, const Model& model) {
-  // Both nodes have run from their loss of each other until that line.
-  const auto excludes_crash = [&](const logs::Event& line) {
-    const Span& span = fault.spans.front();
-    return line.is_while_running && span.start < line.time &&
-           span.end.value_or(line.time) > line.time - model.slack() &&
-           (contains(fault.these, line.node) || !set_intersection(fault.these, line.peers).empty());
-  };
-  return (fault.is_crash() && std::ranges::any_of(incident.events, excludes_crash)) ||
+  return is_excluded(fault, incident, model) ||
          contradictions(fault, incident, model).size() >= kRefutingLines;
 }
 

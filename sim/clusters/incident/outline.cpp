@@ -27,13 +27,13 @@ constexpr std::pair<Kind, Text> kMutualEvents[] = {
 
 /// The kinds that can be key events, the most telling first.
 constexpr Kind kKeyKinds[] = {
-    Kind::decision,          Kind::auto_downs,  Kind::partitioned, Kind::name_conflict,
-    Kind::minority,          Kind::unreachable, Kind::timeout,     Kind::singleton_starts,
-    Kind::singleton_stops,   Kind::delayed,     Kind::founds,      Kind::instability,
-    Kind::second_look,       Kind::removes,     Kind::reachable,   Kind::lease_won,
-    Kind::lease_lost,        Kind::closed,      Kind::expels,      Kind::drops,
-    Kind::partial_partition, Kind::autoheal,    Kind::terminates,  Kind::removes_leaver,
-    Kind::node_up,           Kind::starts};
+    Kind::decision,          Kind::auto_downs,  Kind::partitioned,   Kind::name_conflict,
+    Kind::minority,          Kind::unreachable, Kind::timeout,       Kind::singleton_starts,
+    Kind::singleton_stops,   Kind::delayed,     Kind::founds,        Kind::instability,
+    Kind::second_look,       Kind::removes,     Kind::reachable,     Kind::lease_won,
+    Kind::lease_lost,        Kind::closed,      Kind::expels,        Kind::drops,
+    Kind::partial_partition, Kind::autoheal,    Kind::autoheal_ends, Kind::terminates,
+    Kind::removes_leaver,    Kind::node_up,     Kind::starts};
 /// Without a decision, these show who was lost and why nobody acted.
 constexpr Kind kKindsWithoutDecision[] = {Kind::downs, Kind::shuts_down, Kind::stuck, Kind::quarantined};
 constexpr Kind kConnectionKinds[] = {Kind::refused, Kind::reset, Kind::link_fails, Kind::cannot_connect,

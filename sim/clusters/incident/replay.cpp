@@ -142,7 +142,7 @@ class Replayer {
   }
 
   void add_state() {
-    replay_.singletons = singleton_runs(logs_);
+    replay_.singletons = request_.until ? singleton_runs(logs_, shown_.until) : singleton_runs(logs_);
     const EndState& state = replay_.state =
         end_state(logs_, replay_.singletons, request_.until ? std::optional(shown_.until) : std::nullopt);
     replay_.state_text = state_text(state, logs_, request_.is_excerpt || logs_.lacks_lines);

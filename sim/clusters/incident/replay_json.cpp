@@ -107,6 +107,7 @@ Json state_json(const Replay& replay, Language language) {
           {"unreachable", unreachable},
           {"stopped", names(state.stopped)},
           {"joining", names(state.joining)},
+          {"paused", names(state.paused)},
           {"unknown", unknown}};
 }
 

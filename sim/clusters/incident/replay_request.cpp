@@ -48,8 +48,8 @@ BadInput refusal_of(const logs::UnreadProduct& product, const config::FieldNames
   constexpr Text kByEditor{
       "to simulate the incident, build a scenario from the recipe {}, and add its faults",
       "para simular el incidente, construya un escenario con la receta {} y añada sus fallos"};
-  constexpr Text kReviewCommand{"{}. To test the settings, use `review {}`",
-                                "{}. Para probar los ajustes, use `review {}`"},
+  constexpr Text kReviewCommand{"{}. To test the settings, use `review {} --nodes N`",
+                                "{}. Para probar los ajustes, use `review {} --nodes N`"},
       kReviewFile{"{}. To test the settings, open {}", "{}. Para probar los ajustes, abra {}"};
   const bool has_commands = names.is_command_line();
   const UserText hint = say(has_commands ? kByCommand : kByEditor, product.recipe);

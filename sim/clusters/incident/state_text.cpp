@@ -44,12 +44,12 @@ constexpr Text kHaveStopped{"{0} {1:has|have} stopped.", "{0} se {1:ha|han} dete
                 "{0} {1:ha|han} arrancado y aún no {1:está|están} en ningún clúster."};
 constexpr Text kSilentSince{"{0} {1:has|have} logged nothing since {2}",
                             "{0} no {1:ha|han} registrado nada desde las {2}"},
-    kHasNoLog{"There is no log of {0}", "Falta el registro de {0}"};
+    kHasNoLog{"netsplit found no line from {0}", "netsplit no ha encontrado ninguna línea de {0}"};
 constexpr Text kCrashedOrCutOff{
     "{0}. {1:It has|They have} crashed, or {1:is|are} paused or cut off: check whether {1:it still runs|they still run}.",
     "{0}. {1:Ha|Han} caído, o {1:está|están} en pausa o sin conexión: compruebe si {1:sigue|siguen} en marcha."};
-constexpr Text kStateUnknown{"{0}, so netsplit cannot tell {1:its|their} state.",
-                             "{0}, así que netsplit no puede saber su estado."};
+constexpr Text kStateUnknown{"{0}, so {1:its|their} state is unconfirmed.",
+                             "{0}, así que su estado está sin confirmar."};
 constexpr Text kMayHaveSingleton{"The singleton on {} may still run.",
                                  "Puede que la instancia única de {} siga activa."};
 
@@ -108,6 +108,8 @@ class StateWriter {
       if (own.size() > 1) return say(kWithCopies, own.size(), listed(own));
       hosts = set_union(hosts, own);
     }
+    // The notes name a silent member whose singleton may still run.
+    if (hosts.empty() && std::ranges::any_of(state_.unknown, &UnknownNode::had_singleton)) return {};
     return hosts.empty() ? say(kWithoutSingleton)
                          : say(kWithSingletons, cluster.singletons.size(), listed(hosts));
   }

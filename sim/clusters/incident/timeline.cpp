@@ -144,13 +144,19 @@ std::vector<UserText> logged_outcome(const std::vector<logs::Event>& events, con
               logs::grammatical_number(downed, naming.sides))};
 }
 
-std::vector<SingletonRun> singleton_runs(const logs::Logs& logs) {
+std::optional<double> last_line_of(const logs::LogNode& node, double until) {
+  const auto after = std::ranges::upper_bound(node.active, until + node.ahead, std::less<double>{});
+  if (after == node.active.begin()) return {};
+  return *std::prev(after) - node.ahead;
+}
+
+std::vector<SingletonRun> singleton_runs(const logs::Logs& logs, double until) {
   std::vector<SingletonRun> runs;
   // The positions of the open runs, by node and singleton.
   std::map<NodeId, std::map<std::uint64_t, std::size_t>> open;
   std::map<std::pair<NodeId, std::uint64_t>, std::size_t> latest;
   for (const logs::Event& event : logs.events) {
-    if (event.node == kNobody || !event.has_time) continue;
+    if (event.node == kNobody || !event.has_time || event.time > until) continue;
     auto& own = open[event.node];
     const bool starts = event.kind == Kind::singleton_starts,
                stops = event.kind == Kind::singleton_stops && event.singleton != 0;
@@ -181,8 +187,8 @@ std::vector<SingletonRun> singleton_runs(const logs::Logs& logs) {
     for (const auto& one : own) {
       SingletonRun& run = runs[one.second];
       run.is_open = true;
-      if (const logs::LogNode& writer = logs.nodes[node.index()]; !writer.active.empty())
-        run.period.until = std::max(run.period.until, writer.active.back() - writer.ahead);
+      run.period.until =
+          std::max(run.period.until, last_line_of(logs.nodes[node.index()], until).value_or(0));
     }
   std::ranges::stable_sort(runs, {}, [](const SingletonRun& run) { return run.period.from; });
   return runs;

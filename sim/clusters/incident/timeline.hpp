@@ -1,6 +1,7 @@
 #pragma once
 // Merges the events of all logs and the inferred faults into rows.
 
+#include <limits>
 #include <optional>
 #include <string>
 #include <vector>
@@ -52,8 +53,11 @@ struct SingletonRun {
   bool is_open = false;
 };
 
-/// In the order of their starts.
-std::vector<SingletonRun> singleton_runs(const logs::Logs& logs);
+/// In the order of their starts. It reads no line after `until`.
+std::vector<SingletonRun> singleton_runs(const logs::Logs& logs,
+                                         double until = std::numeric_limits<double>::max());
+/// The last time up to `until` at which the node wrote any line. Nothing if there is none.
+std::optional<double> last_line_of(const logs::LogNode& node, double until);
 /// Names the longest overlap of two runs in the period. Without one, it returns `doubt`, or else names the
 /// longest gap. May be empty.
 UserText singleton_harm(const std::vector<SingletonRun>& runs, const Period& period,

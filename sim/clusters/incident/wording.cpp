@@ -62,8 +62,8 @@ constexpr Text kNoLogTells{
 constexpr Text kMissedHeading{"In the logs, but not in the run", "En los registros, pero no en la ejecución"},
     kExtraHeading{"In the run, but not in the logs", "En la ejecución, pero no en los registros"};
 constexpr Text kMoreIncidents{
-    "The logs have {0} more {0:incident|incidents}. To replay {0:it|the last one}, {1}.",
-    "Los registros tienen {0} {0:incidente|incidentes} más. Para reproducir {0:ese|el último}, {1}."};
+    "The logs have {0} more {0:incident|incidents}. To replay {0:it|the latest of them}, {1}.",
+    "Los registros tienen {0} {0:incidente|incidentes} más. Para reproducir {0:ese|el más reciente}, {1}."};
 constexpr Text kOthersHeading{"Other incidents in these logs", "Otros incidentes en estos registros"};
 constexpr Text kPoorFit{"No fault fits these logs well. The closest one is a poor fit: {}.",
                         "Ningún fallo encaja bien con estos registros. El más parecido encaja mal: {}."};
@@ -172,6 +172,7 @@ std::string ReplayWording::end_of(const Span& cut, bool is_whole) const {
 std::string ReplayWording::agreement(const Fit& fit) const {
   if (fit.is_loose) return in(kOnlySimilar);
   const std::size_t seen = replay_.incident.seen.size();
+  if (seen == 0) return "";
   return in(fit.missed.empty() ? kWholeAgreement : kAgreement, seen - fit.missed.size(), seen,
             std::max<std::size_t>(replay_.explanations.all.size(), 1));
 }
@@ -187,7 +188,10 @@ std::vector<std::string> ReplayWording::hints() const {
     if (std::ranges::any_of(
             faults, [&](const Fault& fault) { return is_shown_by_refusals(fault, replay_.incident); }))
       all.push_back(in(kKillOrFirewall));
-    if (fitting == 1 && (kind == FaultKind::reset || faults.back().rejects)) all.push_back(in(kWhoResets));
+    // RabbitMQ closes a connection itself after a partial partition.
+    if (fitting == 1 && !replay_.incident.has(Kind::partial_partition) &&
+        (kind == FaultKind::reset || faults.back().rejects))
+      all.push_back(in(kWhoResets));
     if (fitting == 1 && kind == FaultKind::leave) all.push_back(in(kOnlyLeaves));
   }
   if (replay_.finding == Finding::too_little &&

@@ -74,6 +74,8 @@ enum class Kind : std::uint8_t {
   partial_partition,
   minority,
   autoheal,
+  autoheal_ends,
+
   // libcluster
   drops,
   cannot_connect,
@@ -93,6 +95,8 @@ constexpr bool is_beside_cluster(Kind kind) {
   return is_of_sharding(kind) || kind == Kind::link_fails || kind == Kind::refused || kind == Kind::reset ||
          kind == Kind::quarantines || kind == Kind::near_miss || kind == Kind::cannot_connect;
 }
+/// Only a resolver writes such a line.
+constexpr bool is_of_resolver(Kind kind) { return kind >= Kind::resolver_starts && kind <= Kind::lease_lost; }
 /// Such a line has the level INFO, so its log is not limited to warnings.
 constexpr bool is_info(Kind kind) {
   for (const Kind info : {Kind::reachable, Kind::ignores_gossip, Kind::resolver_starts, Kind::resolver_waits,

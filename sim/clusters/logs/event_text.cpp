@@ -113,6 +113,7 @@ constexpr KindWords kKindWords[] = {
      {"{0} {1:is|are} in the minority, and {1:pauses|pause} RabbitMQ",
       "{0} {1:está|están} en minoría y {1:detiene|detienen} RabbitMQ"}},
     {"autoheal", {"{0} {1:takes|take} part in an autoheal", "{0} {1:participa|participan} en un autoheal"}},
+    {"autoheal-ends", {"{0} {1:completes|complete} an autoheal", "{0} {1:completa|completan} un autoheal"}},
     {"drops",
      {"libcluster on {0} disconnects from {2}, which its discovery no longer lists",
       "libcluster en {0} se desconecta de {2}, que ya no {4:figura|figuran} en su descubrimiento"}},

@@ -97,6 +97,8 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"Cluster minority", Kind::minority},
                                  {"Autoheal request", Kind::autoheal},
                                  {"Autoheal decision", Kind::autoheal},
+                                 {"Autoheal finished", Kind::autoheal_ends},
+                                 {"Autoheal: final node has stopped", Kind::autoheal_ends},
                                  {"disconnected from :", Kind::drops, Peers::next},
                                  {"unable to connect to :", Kind::cannot_connect, Peers::next},
                                  {"connected to :", Kind::node_up, Peers::next},

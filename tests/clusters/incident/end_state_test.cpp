@@ -9,6 +9,7 @@
 #include <map>
 
 #include "sim/base/random.hpp"
+#include "sim/clusters/logs/clocks.hpp"
 #include "sim/clusters/logs/read_logs.hpp"
 #include "sim/clusters/logs/timestamp.hpp"
 #include "sim/run/setup/trace_names.hpp"
@@ -190,7 +191,8 @@ void check_incident(std::uint64_t seed, Tally& tally) {
   REQUIRE(simulation.run() == Simulation::State::finished);
   const NodeSet missing =
       seed % 4 == 0 ? NodeSet{NodeId{static_cast<std::uint32_t>(seed / 4 % 3)}} : NodeSet{};
-  const logs::Logs logs = logs::read_log_texts(written.files(missing));
+  logs::Logs logs = logs::read_log_texts(written.files(missing));
+  logs::align_zones({}, logs, {});
   const EndState state = end_state(logs, singleton_runs(logs));
   const StateText text = state_text(state, logs, false);
   INFO(scenario << "\nmissing: " << hosts_of(missing) << "\n" << text.headline.en);
@@ -198,12 +200,16 @@ void check_incident(std::uint64_t seed, Tally& tally) {
   const auto in_run = [&](NodeId node) {
     return NodeId{static_cast<std::uint32_t>(state.names[node.index()].front() - 'a')};
   };
+  double last_loss = 0;
+  for (const logs::Event& event : logs.events)
+    if (event.kind == Kind::unreachable || event.kind == Kind::downs || event.kind == Kind::removes)
+      last_loss = event.time;
   NodeSet unknown, stated_hosts;
   for (const UnknownNode& one : state.unknown) {
     insert(unknown, in_run(one.node));
-    // A member that serves and has a log is unknown only if it is silent since the others lost it.
-    CHECK((contains(missing, in_run(one.node)) || one.is_lost ||
-           !contains(test::serving(simulation), in_run(one.node))));
+    CHECK(one.last_line.has_value() != contains(missing, in_run(one.node)));
+    // Its log is silent after the last loss of a member, give or take the error of a clock.
+    CHECK(one.last_line.value_or(0) <= last_loss + 2);
   }
   for (const RunningCluster& cluster : state.clusters)
     for (const auto& singleton : cluster.singletons)
