@@ -25,6 +25,13 @@ CommitPath Subject::commit_path(const Candidate&) const { return CommitPath::loc
 
 std::string Subject::needs(const Advice&, Language) const { return ""; }
 
+Settings settings_of(const config::Parameters& parameters) {
+  Settings settings;
+  for (const std::string& set : parameters.sets(""))
+    settings[parameter_of(set)] = set.substr(set.find('=') + 1);
+  return settings;
+}
+
 config::Parameters Subject::parameters(const Settings& settings) const { return {.values = settings}; }
 
 std::size_t Subject::passing_warnings(const Candidate&, const Trial&, const Study&) const { return 0; }

@@ -230,6 +230,9 @@ class Subject {
   Profile profile_;
 };
 
+/// The reverse of Subject::parameters().
+Settings settings_of(const config::Parameters& parameters);
+
 /// Returns Study::system for a member with this address, such as "akka://shop@10.0.0.1:2552".
 std::string system_at(std::string_view address);
 /// `system` is as in Study. Only systems.cpp compares it with the names of the systems.

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/say.hpp"
-#include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/search/processes.hpp"

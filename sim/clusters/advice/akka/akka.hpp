@@ -53,6 +53,5 @@ Ending akka_ending(const RunEnding& ending, std::size_t left, std::size_t member
 std::vector<std::int64_t> stable_after_seconds(const Cluster& cluster);
 
 config::Parameters parameters_of(const Settings& settings);
-Settings settings_of(const config::Parameters& parameters);
 
 }  // namespace netsplit::advice

@@ -179,13 +179,6 @@ config::Parameters parameters_of(const Settings& settings) {
   return parameters;
 }
 
-Settings settings_of(const config::Parameters& parameters) {
-  Settings settings;
-  for (const std::string& set : parameters.sets(""))
-    settings[parameter_of(set)] = set.substr(set.find('=') + 1);
-  return settings;
-}
-
 std::vector<std::string> Akka::lines(const Candidate& candidate, const Study& study) const {
   const Json strategy = value_of_setting(candidate.settings.find(kStrategyParameter)->second);
   const bool has_settings =
