@@ -58,7 +58,12 @@ function showReport(html) {
 /** @param {{type: string, target: any}} event */
 function followReport({ type, target }) {
   if (type === "click" && target.matches("pre + button")) navigator.clipboard.writeText(target.previousElementSibling.textContent);
-  if (target.title && target.closest(".lanes")) target.closest(".lanes").nextElementSibling.textContent = target.title;
+  const place = target.title && target.closest(".lanes")?.nextElementSibling;
+  if (place) {
+    place.textContent = target.title;
+    // Until then it stays below the lanes, where it covers none.
+    place.classList.add("chosen");
+  }
 }
 
 /** @param {string} message */
