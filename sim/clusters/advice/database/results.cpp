@@ -116,8 +116,8 @@ constexpr Terms kDatabaseTerms{
     .loses_none = {"No tested fault loses a confirmed write.",
                    "Ningún fallo probado hace perder escrituras confirmadas."},
     .without_failover =
-        {"After a crash of the primary, no other server confirmed writes. If your timers outlast the tested faults, a longer fault can still cause a failover, and lose writes. ",
-         "Tras una caída del primario, ningún otro servidor confirmó escrituras. Si sus plazos superan los fallos probados, un fallo más largo aún puede causar un relevo y perder escrituras. "},
+        {"After a crash of the primary, no other server confirmed writes. If only a long timer held the failover back, a longer fault can still cause one, and lose writes. ",
+         "Tras una caída del primario, ningún otro servidor confirmó escrituras. Si solo un plazo largo impidió el relevo, un fallo más largo aún puede causarlo y perder escrituras. "},
     .tested_settings = {"the tested timers", "los plazos probados"}};
 
 constexpr Text kNotForDatabases{"this flag does not apply to a database",

@@ -103,8 +103,7 @@ class VerdictMaker {
     verdict_.restart = harms.restart;
     if (verdict_.spans.empty()) add_pass();
     else if (misses_goal()) reasons_.push_back(words_(kAlsoMissGoal, words_.missed(row_)));
-    // The table of a change shows what the failover then does.
-    if (own_.single_point && !own_.failover && !lacks_arbiters() && row_ == advice_.focus)
+    if (own_.single_point && !own_.failover && !lacks_arbiters())
       reasons_.push_back(words_(terms.without_failover));
     if (advice_.study.is_partial) reasons_.push_back(words_(kPartOnly));
     verdict_.reasons = as_paragraph(reasons_);

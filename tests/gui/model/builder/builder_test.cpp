@@ -357,8 +357,8 @@ TEST_CASE("the usual faults judge the settings of the form") {
     });
   const auto planned = [&](const advice::ClusterRequest&) { return plan; };
   gui::ClusterAnswer answer = gui::answer_plan(planned, {}, {});
-  INFO(to_json_text(answer.page["verdict"]));
-  CHECK(netsplit::tests::has(to_json_text(answer.page["verdict"]), "two singletons"));
+  CHECK(netsplit::tests::has(to_json_text(answer.page["verdict"]), "Not safe"));
+  CHECK(netsplit::tests::has(answer.html, "two singletons"));
   CHECK(netsplit::tests::has(answer.html, "keep-oldest, 7s"));
   CHECK(!answer.runs.empty());
   CHECK(gui::answer_plan(planned, {}, {.go_on = [] { return false; }}).page.is_null());
