@@ -1096,15 +1096,16 @@ Ejemplos
 Código de salida: 0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar. Sin
 archivo no hay veredicto, y el código nunca es 1
 === replay
-Une los registros de un clúster en una cronología y halla los fallos que
+Indica el estado de un clúster según sus registros y halla los fallos que
 encajan.
 Uso: ./netsplit replay ARCHIVO… [opciones]
 
 ARCHIVO es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta o un
 archivo comprimido de registros, o - para la entrada estándar. Un registro puede
-ser texto, JSON o CSV. netsplit busca los fallos más sencillos cuya ejecución da
-las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían
-cambiado el resultado (docs/guides/clusters.md).
+ser texto, JSON o CSV. netsplit indica primero los clústeres y las instancias
+únicas al final de los registros. Después busca los fallos más sencillos cuya
+ejecución da las mismas líneas. Enumera los que encajan y muestra qué ajustes
+habrían cambiado el resultado (docs/guides/clusters.md).
 
 Opciones
   --config ARCHIVO        usa un application.conf o vm.args (repetible)
@@ -1131,15 +1132,16 @@ Ejemplos
 Código de salida: 0 explicado o sin fallos, 1 nada encaja bien, 2 entrada
 incorrecta
 === replay --all
-Une los registros de un clúster en una cronología y halla los fallos que
+Indica el estado de un clúster según sus registros y halla los fallos que
 encajan.
 Uso: ./netsplit replay ARCHIVO… [opciones]
 
 ARCHIVO es un registro de Akka, Pekko, Akka.NET o Erlang, una carpeta o un
 archivo comprimido de registros, o - para la entrada estándar. Un registro puede
-ser texto, JSON o CSV. netsplit busca los fallos más sencillos cuya ejecución da
-las mismas líneas. Enumera los que encajan y muestra qué ajustes habrían
-cambiado el resultado (docs/guides/clusters.md).
+ser texto, JSON o CSV. netsplit indica primero los clústeres y las instancias
+únicas al final de los registros. Después busca los fallos más sencillos cuya
+ejecución da las mismas líneas. Enumera los que encajan y muestra qué ajustes
+habrían cambiado el resultado (docs/guides/clusters.md).
 
 Opciones
   --config ARCHIVO        usa un application.conf o vm.args (repetible)

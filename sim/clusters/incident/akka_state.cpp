@@ -128,8 +128,7 @@ class MemberTracker {
     if (state.is_split()) notes.push_back(say(kStopAllButOne));
     else if (!state.suspicions.empty())
       notes = {say(kBlocks), say(has_resolver_ ? kWaitForResolver : kRepairOrDown)};
-    else if (state.clusters.empty() && state.unknown.empty() && state.joining.empty())
-      notes.push_back(say(kStartAgain));
+    else if (state.has_all_stopped()) notes.push_back(say(kStartAgain));
     if (state.clusters.size() == 1 && state.clusters.front().founding && has_older_unknown(state))
       notes.push_back(say(kMayBeSecond, logs::clock_text(state.clusters.front().founding->time)));
     if (with_info_.empty() && !(state.stopped.empty() && state.unknown.empty() && state.suspicions.empty()))
@@ -315,12 +314,17 @@ class MemberTracker {
       for (const auto& [other, time] : own.downings)
         if (event.time < time + kLongestDowning) join_sides(lives_.at(other), life, own);
     }
-    // A removal needs the agreement of all that remain.
-    for (auto& [node, life] : lives_)
-      if (event.kind == Kind::removes && is_in(life, own.group)) {
-        life.expelled = set_union(life.expelled, own.expelled);
-        if (!contains(own.suspects, node)) life.suspected_at = kNever;
-      }
+    if (event.kind == Kind::removes) share_removal(own);
+  }
+
+  /// A removal needs the agreement of all that remain, so they run and know of it.
+  void share_removal(const Life& leader) {
+    for (auto& [node, life] : lives_) {
+      const bool is_next = contains(leader.suspects, node) || (life.was_downed && !leader.was_downed);
+      if (!is_in(life, leader.group) || is_next) continue;
+      life.expelled = set_union(life.expelled, leader.expelled);
+      life.suspected_at = kNever;
+    }
   }
 
   /// Members that one leader downs at about the same time are one side, unless they have lost each other.

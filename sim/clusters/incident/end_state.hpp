@@ -61,6 +61,10 @@ struct EndState {
   bool empty() const {
     return clusters.empty() && stopped.empty() && joining.empty() && paused.empty() && unknown.empty();
   }
+  /// The log of a single node says nothing about the others.
+  bool has_all_stopped() const {
+    return stopped.size() > 1 && clusters.empty() && joining.empty() && unknown.empty();
+  }
   bool is_split() const { return clusters.size() > 1; }
   /// Whether the node is in a cluster, and no member has lost it to silence.
   bool runs(NodeId node) const;

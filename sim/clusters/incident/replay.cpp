@@ -145,7 +145,9 @@ class Replayer {
     replay_.singletons = request_.until ? singleton_runs(logs_, shown_.until) : singleton_runs(logs_);
     const EndState& state = replay_.state =
         end_state(logs_, replay_.singletons, request_.until ? std::optional(shown_.until) : std::nullopt);
-    replay_.state_text = state_text(state, logs_, request_.is_excerpt || logs_.lacks_lines);
+    replay_.state_text =
+        state_text(state, logs_,
+                   request_.is_excerpt || logs_.lacks_lines || !missing_logs(logs_, request_.nodes).empty());
     // A healthy member logs nothing, so its singleton outlasts its last line.
     for (SingletonRun& run : replay_.singletons)
       if (run.is_open && state.runs(run.host))

@@ -61,7 +61,7 @@ class StateWriter {
     const UserText when =
         state_.until ? say(kAtChosenTime, logs::clock_text(*state_.until - 1)) : say(kAtLogsEnd);
     const std::vector<RunningCluster>& all = state_.clusters;
-    if (all.empty()) return say(is_sure ? kNoClusterRuns : kNoClusterShown, when);
+    if (all.empty()) return say(is_sure && state_.has_all_stopped() ? kNoClusterRuns : kNoClusterShown, when);
     if (all.size() == 1)
       return say(is_sure ? kOneClusterRuns : kOneClusterShown, when, all.front().members.size(),
                  listed(all.front().members), singletons(all.front()));

@@ -156,7 +156,9 @@ class States(unittest.TestCase):
         """Checks each cluster with the hosts of its singletons, and the kinds and nodes of the first explanation."""
         answer = replay(name, FOLDER / name)
         files = {re.search(r"Cluster Node \[\S+@([\d.]+)", log.read_text())[1]: log.stem for log in (FOLDER / name).glob("*.log")}
-        stated = [[{files[host] for host in one[key]} for key in ("members", "singletons-on")] for one in answer["state"]["clusters"]]
+        stated = [
+            [{files[host] for host in one[key]} for key in ("members", "singletons-on")] for one in answer["state"]["clusters"]
+        ]
         self.assertCountEqual(stated, clusters)
         real = set().union(*(effects(*fault) for fault in faults))
         found = [
@@ -304,7 +306,7 @@ def saved(text, draw):
 
 def essence(answer):
     return (
-        answer["outcome"],
+        [re.sub(r" \(\S+:\d+\)", "", fact) for fact in answer["outcome"]],  # without the file and line
         [one["says"] for one in answer["explanations"]],
         answer["observations"],
         [(row["change"], row["endings"]) for row in answer["what-if"]],
