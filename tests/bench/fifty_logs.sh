@@ -15,4 +15,4 @@ BEGIN {
     for (peer = 50; n == 10 && peer < 60; ++peer) write(n, 90, "Leader is removing unreachable node [" at(peer) "]")
     write(n, n < 50 ? 120 : 88, n < 50 ? "still running" : "Shutting down myself")
   }
-}' | /usr/bin/time -f '%U s, %M kB' "$1" replay - -q | sed '/^$/,$d'
+}' | /usr/bin/time -f '%U s, %M kB' "$1" replay - -q | awk -v RS= 'NR == 2'

@@ -11,7 +11,7 @@ namespace netsplit::incident {
 namespace {
 
 /// Each comparison runs the whole catalogue twice, so there are few, and a large cluster has a smaller one.
-constexpr std::size_t kMostCompared = 2, kMostComparedMembers = 9;
+constexpr std::size_t kMostCompared = 2, kMostComparedMembers = 5;
 
 bool is_rejected(const advice::Advice& runs) {
   const advice::Assessment &own = runs.rows[advice::kOwnRow], &changed = runs.rows[runs.focus];

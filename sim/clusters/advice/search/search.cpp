@@ -251,15 +251,16 @@ bool Search::run_shown_faults() {
   });
 }
 
-/// The change is the row after the user's. It is missing if its keys cannot be recommended.
+/// Makes the same runs for the table as a whole review. The change is the row after the user's, and is
+/// missing if its keys cannot be recommended.
 bool Search::compare_with_change() {
   const std::uint64_t revision = cache_.revision();
   const RowIndex change{cache_.advice().rows.size() - 1};
-  if (change != kOwnRow &&
-      !(cache_.need(kOwnRow, counted_, 1) && find_price(cache_, kOwnRow, change) &&
-        all_done(std::vector{kOwnRow, change}, [&](RowIndex row) { return find_doubling(cache_, row); })))
-    return false;
   cache_.advice().focus = change;
+  if (change != kOwnRow &&
+      !(all_done(std::vector{kOwnRow, change}, [&](RowIndex row) { return examine(row); }) &&
+        find_price(cache_, kOwnRow, change) && find_price(cache_, change, kOwnRow)))
+    return false;
   if (cache_.revision() == revision) stage_ = Stage::done;
   return true;
 }
