@@ -16,8 +16,8 @@ namespace {
 using logs::Event;
 
 constexpr Text kStopAllButOne{
-    "The clusters will not merge by themselves. Keep one, usually the original or the largest, and stop the members of every other one now. Start them again when they can reach it through their seed nodes.",
-    "Los clústeres no se unirán por sí solos. Conserve uno, normalmente el original o el mayor, y detenga ya los miembros de los demás. Vuelva a arrancarlos cuando puedan alcanzarlo a través de sus nodos semilla."};
+    "The clusters will not merge by themselves. Check that each still runs, because a killed process logs nothing. Keep one, usually the original or the largest, and stop the members of every other one. Start them again when they can reach it through their seed nodes.",
+    "Los clústeres no se unirán por sí solos. Compruebe que todos siguen en marcha, porque un proceso terminado a la fuerza no registra nada. Conserve uno, normalmente el original o el mayor, y detenga los miembros de los demás. Vuelva a arrancarlos cuando puedan alcanzarlo a través de sus nodos semilla."};
 constexpr Text kBlocks{
     "While a member is unreachable, no member comes up or leaves, and no singleton moves.",
     "Mientras haya un miembro inalcanzable, ningún miembro se da de alta ni sale, y ninguna instancia única se traslada."};
@@ -104,7 +104,7 @@ class MemberTracker {
         insert(life.phase == Phase::stopped ? state.stopped : state.joining, node);
         continue;
       }
-      const bool is_silent = has_fallen_silent(node);
+      const bool is_silent = has_fallen_silent(node) || is_abandoned(life.group);
       const bool is_in_cluster =
           runs(life.group) && !(is_silent && life.was_downed && (last_line(node) || is_missed(node)));
       if (is_in_cluster) insert(members[life.group], node);
@@ -399,9 +399,26 @@ class MemberTracker {
                life.doubted_at + kClockError;
   }
 
+  /// Whether the regular lines of all its members have stopped, while another group's log goes on. All
+  /// members can be killed at once, and none is then left to report that.
+  bool is_abandoned(std::size_t group) const {
+    double end = kNever;
+    for (const auto& [node, life] : lives_)
+      if (life.phase == Phase::member && life.group != group)
+        end = std::max(end, last_line(node).value_or(kNever));
+    bool has_log = false;
+    for (const auto& [node, life] : lives_) {
+      if (!is_in(life, group) || !last_line(node)) continue;
+      if (!breaks_its_rhythm(logs_.nodes[node.index()], end)) return false;
+      has_log = true;
+    }
+    return has_log;
+  }
+
   bool runs(std::size_t group) const {
-    return std::ranges::any_of(
-        lives_, [&](const auto& one) { return is_in(one.second, group) && shows_running(one.first); });
+    return !is_abandoned(group) && std::ranges::any_of(lives_, [&](const auto& one) {
+      return is_in(one.second, group) && shows_running(one.first);
+    });
   }
 
   /// Whether another member has lost it, and it has given no sign of life since.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "sim/base/invariant.hpp"
 #include "sim/clusters/incident/system.hpp"
@@ -50,6 +51,18 @@ std::size_t EndState::singleton_copies() const {
     for (const auto& [singleton, hosts] : cluster.singletons)
       most = std::max(most, copies[singleton] += hosts.size());
   return most;
+}
+
+bool breaks_its_rhythm(const logs::LogNode& node, double end) {
+  // The rhythm is that of the last minutes of its log. Unit: seconds.
+  constexpr double kObserved = 180, kLongestGap = 60, kGapsOfSilence = 5;
+  const std::optional<double> last = last_line_of(node, end);
+  double gap = 1;
+  for (std::optional<double> line = last; line && *line > *last - kObserved;) {
+    const double later = *std::exchange(line, last_line_of(node, *line - 0.5));
+    gap = std::max(gap, line ? later - *line : kObserved);
+  }
+  return last && gap <= kLongestGap && end - *last > std::max(kLongestGap, kGapsOfSilence * gap);
 }
 
 void add_suspicion(NodeId observer, const NodeSet& subjects, std::vector<OpenSuspicion>& all) {

@@ -91,6 +91,8 @@ struct StateText {
 /// `is_excerpt`: lines may be missing.
 StateText state_text(const EndState& state, const logs::Logs& logs, bool is_excerpt);
 
+/// Whether a node wrote lines regularly for minutes, and then none for far longer than usual before `end`.
+bool breaks_its_rhythm(const logs::LogNode& node, double end);
 /// Adds a suspicion, and joins the groups that then have a subject in common.
 void add_suspicion(NodeId observer, const NodeSet& subjects, std::vector<OpenSuspicion>& all);
 

@@ -30,6 +30,9 @@ constexpr Text kReunionUnlogged{
     "Erlang logs no new connection by itself, so the nodes may have met again. Call nodes() on each of them.",
     "Erlang no registra por sí solo las conexiones nuevas, así que los nodos pueden haberse reencontrado. Llame a nodes() en cada uno."};
 
+/// The lines about one start lie within so many seconds.
+constexpr double kSameStart = 5;
+
 /// The smaller NodeId is first.
 using NodePair = std::pair<NodeId, NodeId>;
 
@@ -83,8 +86,9 @@ class LinkTracker {
     // A node that starts takes the tables of the others, although both ends report the partition once more.
     if (event.kind == Kind::partitioned && !event.is_while_running) {
       restarts_[event.node] = event.time;
-      std::erase_if(apart_, [&](const NodePair& pair) {
-        return pair.first == event.node || pair.second == event.node;
+      std::erase_if(apart_, [&](const auto& one) {
+        const auto& [pair, time] = one;
+        return (pair.first == event.node || pair.second == event.node) && event.time < time + kSameStart;
       });
     }
     for (const NodeId peer : event.peers) follow_link(event, std::minmax(event.node, peer));
@@ -98,11 +102,12 @@ class LinkTracker {
     // While Mnesia stays split, it reports that again with each new connection.
     if (lost_.erase(pair) > 0) apart_.erase(pair);
     const auto has_just_started = [&](NodeId node) {
-      constexpr double kSameStart = 5;  // seconds
       return restarts_.contains(node) && event.time < restarts_.at(node) + kSameStart;
     };
-    if (event.is_while_running && !has_just_started(pair.first) && !has_just_started(pair.second))
-      apart_.insert(pair);
+    if (event.is_while_running && !has_just_started(pair.first) && !has_just_started(pair.second)) {
+      apart_.try_emplace(pair, event.time);
+      ever_apart_.insert(pair);
+    }
     for (const NodeId node : {pair.first, pair.second}) {
       last_contacts_[node] = event.time;
       erase(paused_, node);
@@ -137,30 +142,40 @@ class LinkTracker {
   }
 
   /// Two groups are one if a witness has kept a connection between them. Without any such line they are one
-  /// unless a loss divides them. Mnesia's partition always divides them.
-  bool are_one(const NodeSet& these, const NodeSet& those) const {
+  /// unless a loss divides them. A pair that is `apart` always divides them.
+  bool are_one(const NodeSet& these, const NodeSet& those, const std::set<NodePair>& apart) const {
     bool has_link = false, has_loss = false;
     for (const NodeId one : these)
       for (const NodeId other : those) {
-        if (apart_.contains(std::minmax(one, other))) return false;
+        if (apart.contains(std::minmax(one, other))) return false;
         has_loss = has_loss || is_lost(one, other);
         has_link = has_link || (!is_lost(one, other) && (is_witness(one) || is_witness(other)));
       }
     return has_link || !has_loss;
   }
 
-  std::vector<NodeSet> groups() const {
+  std::vector<NodeSet> united(const std::vector<NodeSet>& groups, const std::set<NodePair>& apart) const {
     std::vector<NodeSet> all;
-    for (const NodeId node : set_difference(nodes_, paused_)) {
-      NodeSet own{node};
-      while (std::erase_if(all, [&](const NodeSet& other) {
-               if (!are_one(own, other)) return false;
-               own = set_union(own, other);
-               return true;
-             }) > 0) {
+    for (NodeSet own : groups) {
+      const auto take = [&](const NodeSet& other) {
+        if (!are_one(own, other, apart)) return false;
+        own = set_union(own, other);
+        return true;
+      };
+      while (std::erase_if(all, take) > 0) {
       }
       all.push_back(std::move(own));
     }
+    return all;
+  }
+
+  /// A node that restarts while the others stay apart remains on its former side.
+  std::vector<NodeSet> groups() const {
+    std::vector<NodeSet> all;
+    for (const NodeId node : set_difference(nodes_, paused_)) all.push_back({node});
+    std::set<NodePair> still_apart;
+    for (const auto& one : apart_) still_apart.insert(one.first);
+    all = united(united(all, ever_apart_), still_apart);
     std::ranges::sort(all);
     return all;
   }
@@ -172,8 +187,9 @@ class LinkTracker {
   /// The connections whose last line is a loss, with the time of that loss.
   std::map<NodePair, double> lost_;
   std::optional<double> first_loss_;
-  /// The nodes that Mnesia keeps apart.
-  std::set<NodePair> apart_;
+  /// The nodes that Mnesia keeps apart, with the time of its report, and all that it has ever reported.
+  std::map<NodePair, double> apart_;
+  std::set<NodePair> ever_apart_;
   /// The times of the last new connection of each node, and of its last start after a partition.
   std::map<NodeId, double> last_contacts_, restarts_;
   bool shows_connections_ = false, is_healing_ = false;

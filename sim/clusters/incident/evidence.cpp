@@ -44,9 +44,8 @@ constexpr Text kShardsWaited{
 constexpr Text kStalled{"{} stalled for {}, until {} ({}).", "{} se quedó parado {}, hasta las {} ({})."},
     kMoreStalls{"{0} The logs show {1} more {1:stall|stalls}.",
                 "{0} Los registros muestran {1} {1:parada|paradas} más."};
-constexpr Text kFoundedAnother{
-    "{} started, got no answer from the other seed nodes, and founded another cluster at {}.",
-    "{} arrancó, no obtuvo respuesta de los demás nodos semilla y fundó otro clúster a las {}."};
+constexpr Text kFoundedAnother{"{} founded another cluster at {}, and did not join the running one.",
+                               "{} fundó otro clúster a las {}, y no entró en el que estaba en marcha."};
 constexpr Text kDownedAllInstead{
     "{0} took {1} for indirectly connected{2}. Such members remained in its second decision, so it downed all members ({3}).",
     "{0} atribuyó a {1} una conexión indirecta{2}. En su segunda decisión aún quedaban miembros así, y por eso dio de baja a todos ({3})."},
