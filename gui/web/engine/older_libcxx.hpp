@@ -46,6 +46,10 @@ template <class Rep, class Period>
 constexpr auto operator<=>(const duration<Rep, Period>& a, const duration<Rep, Period>& b) {
   return a.count() <=> b.count();
 }
+template <class Clock, class Duration>
+constexpr auto operator<=>(const time_point<Clock, Duration>& a, const time_point<Clock, Duration>& b) {
+  return a.time_since_epoch() <=> b.time_since_epoch();
+}
 }  // namespace chrono
 
 // The algorithms of std::ranges that pages use. tests/tidy/page_sources_test.cpp checks that none is missing.
