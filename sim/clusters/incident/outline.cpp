@@ -51,14 +51,13 @@ std::vector<Kind> kinds_to_show(const std::vector<logs::Event>& events, bool nee
 }
 
 /// Members that shut down together quarantine and suspect each other.
-bool is_effect_of_shutdown(const logs::Event& line, const std::vector<logs::Event>& events) {
+bool is_effect_of_shutdown(const logs::Event& line, const std::vector<logs::Event>& decisions) {
   if (line.peers.empty() ||
       (line.kind != Kind::unreachable && line.decision != Decision::down_self_quarantined_by_remote))
     return false;
-  return std::ranges::any_of(events, [&](const logs::Event& e) {
+  return std::ranges::any_of(decisions, [&](const logs::Event& e) {
     const bool is_after = line.kind == Kind::decision || e.time < line.time;
-    return e.kind == Kind::decision && is_after &&
-           is_downed_with_others(line.peers.front(), line.time, e.peers, e.time);
+    return is_after && is_downed_with_others(line.peers.front(), line.time, e.peers, e.time);
   });
 }
 
@@ -150,9 +149,11 @@ logs::Sides sides_of(const Explanation& explanation, const Incident& incident) {
 std::vector<TimelineRow> key_events(const std::vector<logs::Event>& events, const logs::Logs& logs,
                                     const Naming& naming, bool needs_connections) {
   const std::vector<Kind> kinds = kinds_to_show(events, needs_connections);
-  std::vector<logs::Event> chosen;
+  std::vector<logs::Event> decisions, chosen;
+  std::ranges::copy_if(events, std::back_inserter(decisions),
+                       [](const logs::Event& e) { return e.kind == Kind::decision && e.peers.size() > 1; });
   std::ranges::copy_if(events, std::back_inserter(chosen), [&](const logs::Event& e) {
-    return std::ranges::count(kinds, e.kind) > 0 && !is_effect_of_shutdown(e, events);
+    return std::ranges::count(kinds, e.kind) > 0 && !is_effect_of_shutdown(e, decisions);
   });
   if (naming.names.size() > system_of(logs).logs.most_fully_watched) join_rounds(chosen, naming.sides);
   std::vector<TimelineRow> rows = timeline_of(chosen, logs, naming, true);

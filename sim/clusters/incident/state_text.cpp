@@ -53,6 +53,9 @@ constexpr Text kStateUnknown{"{0}, so {1:its|their} state is unconfirmed.",
 constexpr Text kMayHaveSingleton{"The singleton on {} may still run.",
                                  "Puede que la instancia única de {} siga activa."};
 
+/// Each rollout can leave the addresses of all former pods.
+constexpr std::size_t kMostStopped = 30;
+
 class StateWriter {
  public:
   StateWriter(const EndState& state, const logs::Logs& logs) : state_(state), logs_(logs) {}
@@ -85,7 +88,10 @@ class StateWriter {
           say(kCannotReachOthers, listed(one.observers), one.observers.size(), listed(one.subjects)));
 
     if (!state_.stopped.empty())
-      all.push_back(say(kHaveStopped, listed(state_.stopped), state_.stopped.size()));
+      all.push_back(say(kHaveStopped,
+                        state_.stopped.size() > kMostStopped ? logs::nodes_text(state_.stopped, state_.names)
+                                                             : listed(state_.stopped),
+                        state_.stopped.size()));
     if (!state_.joining.empty())
       all.push_back(say(kAreJoining, listed(state_.joining), state_.joining.size()));
     for (const bool is_lost : {true, false})
