@@ -75,7 +75,7 @@ std::string Wording::result_part(const Outcome& own, const Outcome& other, const
 
 std::string Wording::result(const Result& own, const Result& other) const {
   const bool has_share = own.usual.ending >= Ending::degraded && own.like_usual + own.rare_runs < own.runs;
-  const std::string usual =
+  std::string usual =
       result_part(own.usual, other.usual,
                   has_share ? " (" + format(language_, kInRuns, own.like_usual, own.runs) + ")" : "");
   if (!own.rare) return usual;

@@ -83,6 +83,7 @@ class StateWriter {
 
   std::vector<UserText> notes() const {
     std::vector<UserText> all;
+    all.reserve(state_.suspicions.size());
     for (const OpenSuspicion& one : state_.suspicions)
       all.push_back(
           say(kCannotReachOthers, listed(one.observers), one.observers.size(), listed(one.subjects)));
