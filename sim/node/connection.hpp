@@ -28,6 +28,9 @@ struct ConnectionSettings {
   bool waits_after_timeout = false;
   /// Retransmits when Linux does, and keeps the queue of a slow link short. See StreamSender::follow_linux().
   bool follows_linux = false;
+  /// The host of a paused peer completes the handshake, as a kernel does for a process that hangs. The peer
+  /// learns of the connection when it resumes. It gets no `on_ended` for a connection that this one replaces.
+  bool connects_in_pause = false;
 };
 
 /// A TCP connection of a Linux host. Its connect() gives up after 131 s (tcp_syn_retries).

@@ -87,6 +87,11 @@ class Context : public causes::CauseContext {
     return frame_->hosts == nullptr || frame_->hosts->empty() ? std::string_view()
                                                               : (*frame_->hosts)[node.index()];
   }
+  /// The node's `zone` in the scenario. Empty if it has none.
+  std::string_view zone_of(NodeId node) const { return frame_->vicinity->zone_of(node); }
+  /// Starts a random stream that is the same for all nodes of this node's host, and in all their lives. It
+  /// takes no draw from random().
+  Stream stream_of_host() const;
 
   /// The node that this one stands near (`near` in the scenario), or kNobody: where a client goes first.
   NodeId near() const { return frame_->stacks->wiring(frame_->layer).near; }

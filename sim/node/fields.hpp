@@ -78,6 +78,16 @@ struct UsualValue {
   UserText why;
 };
 
+/// The default that a parameter has in a real program. See FieldRefinement::selects_defaults().
+struct ProgramDefault {
+  /// The word that selects the program: "nginx".
+  std::string_view program;
+  /// A parameter, or a field of its chosen alternative: "health.kind".
+  std::string_view parameter;
+  /// As `--set` takes it: "2s".
+  std::string_view value;
+};
+
 /// Writes an alternative that is only known at run time into the struct that has the choice.
 using ChoiceSetter = std::function<void(void* owner, const ChosenValue&, std::uint64_t seed)>;
 
@@ -152,6 +162,10 @@ struct FieldInfo {
   std::string_view remedy_values;
   /// See FieldRefinement::reviewed().
   bool is_reviewed = false;
+  /// See FieldRefinement::assumed().
+  bool is_assumed = false;
+  /// See FieldRefinement::selects_defaults().
+  std::span<const ProgramDefault> program_defaults;
 
   /// Its `compared_values`, or else its words, its choices, or "true" and "false". May be empty.
   std::vector<std::string> values_to_compare() const;
@@ -179,7 +193,9 @@ template <class C>
 class Fields;
 
 template <class C>
-concept HasFields = requires(Fields<C>& f) { C::fields(f); };
+concept HasFields = requires(Fields<C>& f) {
+  C::fields(f);
+};
 
 template <class C>
 [[gnu::cold]] std::vector<FieldInfo> fields_of();
@@ -232,6 +248,14 @@ class FieldRefinement {
   FieldRefinement& may_become(std::string_view values) { return info_->remedy_values = values, *this; }
   /// `review` tries other values of it. See ProtocolInfo::settings_file.
   FieldRefinement& reviewed() { return info_->is_reviewed = true, *this; }
+  /// This time is an estimate, and no setting of the real system. `compare` checks whether its
+  /// recommendation depends on it.
+  FieldRefinement& assumed() { return info_->is_assumed = true, *this; }
+  /// This word selects a real program. The reader of a scenario then gives each parameter that the file omits
+  /// that program's default. `defaults` must have static storage.
+  FieldRefinement& selects_defaults(std::span<const ProgramDefault> defaults) {
+    return info_->program_defaults = defaults, *this;
+  }
   FieldRefinement& on_means(Duration time) { return info_->if_on = time, *this; }
   FieldRefinement& off_means(Duration time) { return info_->if_off = time, *this; }
   /// A time in place of the choice is the first field of this alternative.
@@ -336,7 +360,7 @@ template <class C>
 class Fields : public FieldList {
  public:
   template <class T>
-  FieldRefinement operator()(std::string_view name, T C::* member, Text help) {
+  FieldRefinement operator()(std::string_view name, T C::*member, Text help) {
     const std::size_t offset = offset_of(member);
     if constexpr (std::is_same_v<T, bool>) return add(FieldType::flag, name, offset, help);
     else if constexpr (std::is_integral_v<T>) return add_integer(shape_of<T>, name, offset, help);
@@ -361,7 +385,7 @@ class Fields : public FieldList {
 
   /// A list of structs that declare their own fields. See FieldInfo::item_fields for how a file writes it.
   template <class T>
-  FieldRefinement list(std::string_view name, std::vector<T> C::* member, Text help) {
+  FieldRefinement list(std::string_view name, std::vector<T> C::*member, Text help) {
     using Items = std::vector<T>;
     const ListAccess access{
         [](void* items, std::size_t count) { *static_cast<Items*>(items) = Items(count); },
@@ -375,7 +399,7 @@ class Fields : public FieldList {
 
   /// An enum whose values 0, 1, … are written as these words.
   template <class E, std::size_t N>
-  FieldRefinement word(std::string_view name, E C::* member, const std::string_view (&words)[N], Text help) {
+  FieldRefinement word(std::string_view name, E C::*member, const std::string_view (&words)[N], Text help) {
     static_assert(std::is_enum_v<E>);
     return add_word(shape_of<std::underlying_type_t<E>>, name, offset_of(member), words, help);
   }
@@ -383,7 +407,7 @@ class Fields : public FieldList {
  private:
   /// Looks for the member in room for a C: a C itself need not have a default.
   template <class T>
-  static std::size_t offset_of(T C::* member) {
+  static std::size_t offset_of(T C::*member) {
     alignas(C) const std::byte room[sizeof(C)]{};
     const auto* const found = &reinterpret_cast<const char&>(reinterpret_cast<const C*>(room)->*member);
     return static_cast<std::size_t>(found - reinterpret_cast<const char*>(room));

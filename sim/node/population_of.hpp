@@ -242,6 +242,12 @@ std::int64_t Context<P>::uid() const {
   return incarnation_uid(population_->seed(), self(), frame_->incarnation);
 }
 template <class P>
+Stream Context<P>::stream_of_host() const {
+  const std::string_view host = host_of(self());
+  return Stream(combine(combine(population_->seed(), hash_name("host")),
+                        host.empty() ? self().value : hash_name(host)));
+}
+template <class P>
 inline Stream& Context<P>::random() {
   return population_->stream(frame_->local);
 }

@@ -29,6 +29,7 @@
 //   holdings               things that nodes hold, one owner each (leases); ctx.hold(), ctx.let_go()
 //   observe                what can be seen of it (sim/node/observe.hpp)
 //   views                  tables, logs and placements that it shows (sim/node/views.hpp)
+//   real_programs          the real programs that it models, separated by commas
 //   may_exit               it may end its node by itself, so that a timeline may restart it
 //   may_delay_exit         it handles SIGTERM: its on_leave may call ctx.delay_exit()
 //   depends_on_name        it treats a node with a new name as a stranger; ctx.name_number(), ctx.address()

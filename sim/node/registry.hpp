@@ -181,6 +181,8 @@ struct ProtocolInfo {
   std::span<const Text> model_limits;
   /// Other words for it, for errors and search. Separated by commas, the most fitting first.
   std::string_view synonyms;
+  /// The real programs that it models, separated by commas. docs/trust/validation.md has a row for each.
+  std::string_view real_programs;
   /// The protocol that errors propose below it, if several provide a service that it needs. May be empty.
   std::string_view usual_provider;
   /// The real system's file that `review` reads, such as "patroni.yml". May be empty. In a scenario with this

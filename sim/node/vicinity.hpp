@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <span>
+#include <string_view>
 
 #include "sim/base/ids.hpp"
 #include "sim/base/time.hpp"
@@ -24,6 +25,8 @@ class Vicinity {
   virtual bool has_host_survived(NodeId /*node*/, std::uint32_t /*incarnation*/) const { return false; }
   /// Whether a protocol of the node has turned remoting on.
   virtual bool has_remoting(NodeId /*node*/) const { return false; }
+  /// The node's `zone` in the scenario. Empty if it has none.
+  virtual std::string_view zone_of(NodeId /*node*/) const { return {}; }
   /// What the node knows of its end of a connection.
   virtual ConnectionState connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const = 0;
 

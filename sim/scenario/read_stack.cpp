@@ -9,6 +9,7 @@
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/parts.hpp"
+#include "sim/scenario/program_defaults.hpp"
 #include "sim/scenario/sentences.hpp"
 
 namespace netsplit {
@@ -131,6 +132,7 @@ void read_parameters(Reading& reading, const Spot& parameters, std::span<const s
   reading.protocol = entry.protocol.get();
   entry.parameters =
       reading.read_fields(parameters, entry.protocol->parameters, sentence::read_unknown_parameter, others);
+  add_program_defaults(reading, entry);
   reading.protocol = nullptr;
   if (!parameters->is_object()) return;
   for (const JsonMember& member : parameters->members()) {

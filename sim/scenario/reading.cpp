@@ -1,5 +1,6 @@
 #include "sim/scenario/reading.hpp"
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
@@ -234,13 +235,15 @@ std::optional<std::int64_t> Reading::read_drift(const Spot& spot) {
 
 std::optional<std::size_t> Reading::read_word(const Spot& spot, std::span<const std::string_view> words) {
   const std::vector<std::string> known(words.begin(), words.end());
-  if (!spot->is_string()) {
+  // A version such as 1.33 is a word, also without quotation marks.
+  const bool is_version = spot->is_number() && !words.empty() && is_digit(words.front().front());
+  if (!spot->is_string() && !is_version) {
     const std::string all = fmt::format("\"{}\"", fmt::join(known, "\", \""));
     return error(spot, say(kReadExpectedOneOf, all, kind_name(spot->kind()))), std::nullopt;
   }
-  const auto found = std::find(words.begin(), words.end(), spot->text());
-  if (found == words.end())
-    return unknown(spot, sentence::read_unknown_word, spot->text(), known), std::nullopt;
+  const std::string word(is_version ? spot->number_text() : spot->text());
+  const auto found = std::find(words.begin(), words.end(), word);
+  if (found == words.end()) return unknown(spot, sentence::read_unknown_word, word, known), std::nullopt;
   return static_cast<std::size_t>(found - words.begin());
 }
 

@@ -5,6 +5,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/parts.hpp"
+#include "sim/scenario/program_defaults.hpp"
 #include "sim/scenario/reading.hpp"
 #include "sim/scenario/sentences.hpp"
 
@@ -31,6 +32,11 @@ constexpr Text kRolloutAgain{"a rollout (\"one-by-one\") cannot be repeated with
                              "un despliegue nodo a nodo (\"one-by-one\") no se puede repetir con \"every\""};
 constexpr Text kRolloutStopsWhat{"\"stop-after\" needs \"one-by-one\"",
                                  "\"stop-after\" necesita \"one-by-one\""};
+constexpr Text kStepSetsProgram{
+    "{} selects defaults, so it cannot change during a run",
+    "{} elige valores por defecto, así que no puede cambiar durante una ejecución"};
+constexpr Text kStepSetsProgramHint{"set the single parameters, or use a variant",
+                                    "cambie los parámetros uno a uno, o use una variante"};
 constexpr Text kStepUnknownCommand{"there is no command {}", "no existe la orden {}"};
 constexpr Text kStepUnknownField{"this command has no field {}", "esta orden no tiene el campo {}"};
 
@@ -58,7 +64,7 @@ namespace verb_reading {
 /// "heartbeat.timeout": a layer's name and a name within it.
 template <class Item>
 std::optional<std::pair<std::string, std::string>> layer_and_name(const StepReading& at,
-                                                                  std::vector<Item> ProtocolInfo::* items) {
+                                                                  std::vector<Item> ProtocolInfo::*items) {
   const auto text = at.reading.read_text(at.value);
   if (!text || !at.reading.stacks_known) return {};
   const auto dot = text->find('.');
@@ -132,6 +138,17 @@ std::shared_ptr<const ProtocolInfo> protocol_at(const StepReading& at, const std
   return nullptr;
 }
 
+/// The first layer of that name on these nodes. Requires that protocol_at() has found it.
+const StackEntry& first_layer_at(const StepReading& at, const std::string& layer,
+                                 const NodeSelection& nodes) {
+  const NodeRanges reach = nodes.reach();
+  const auto& groups = at.reading.scenario.groups;
+  const auto has_it = [&](const Group& group) {
+    return touches(reach, group) && std::ranges::count(group.stack, layer, &StackEntry::name) > 0;
+  };
+  return *std::ranges::find(std::ranges::find_if(groups, has_it)->stack, layer, &StackEntry::name);
+}
+
 /// Node after node, and how many.
 verbs::Set read_rollout(const StepReading& at) {
   verbs::Set set;
@@ -178,12 +195,17 @@ std::optional<Verb> read_set(const StepReading& at) {
     return at.reading.unknown(at.value, sentence::read_unknown_parameter, at.value->text(), known),
            std::nullopt;
   }
+  if (!field->program_defaults.empty())
+    return at.reading.error(at.value, say(kStepSetsProgram, shown(at.value->text())),
+                            say(kStepSetsProgramHint)),
+           std::nullopt;
   auto value = to ? at.reading.read_field(*to, *field) : std::nullopt;
   if (!value) return {};
-  set.nodes = std::move(*nodes);
   set.layer = name->first;
   set.field = static_cast<std::size_t>(field - fields.begin());
-  set.value = std::move(*value);
+  set.value =
+      with_program_defaults(at.reading, first_layer_at(at, set.layer, *nodes), set.field, std::move(*value));
+  set.nodes = std::move(*nodes);
   set.text = at.value->text();
   return set;
 }

@@ -36,8 +36,8 @@ const KeyInfo kInFlight{"in-flight",
 const KeyInfo kBlocking{
     "how",
     K::blocking,
-    {"drop packets silently (default), or reject them as a firewall does, which resets their connections",
-     "descarta los paquetes sin aviso (por defecto), o los rechaza como un cortafuegos, lo que corta sus conexiones con un reset"}};
+    {"drop packets silently (default), or reject them with a TCP reset. A plain REJECT rule leaves open connections waiting, like drop",
+     "descarta los paquetes sin aviso (por defecto), o los rechaza con un reset de TCP. Una regla REJECT normal deja esperando las conexiones abiertas, igual que drop"}};
 const KeyInfo kIdentity{
     "identity",
     K::identity,

@@ -68,6 +68,20 @@ std::string comparison_sections(const ProtocolInfo& protocol, Language language)
   return section(kMainResult, result, language) + section(kWorthComparing, settings, language);
 }
 
+std::string program_sections(const ProtocolInfo& protocol, Language language) {
+  constexpr Text kRealPrograms{"Real programs that it models (docs/trust/validation.md)",
+                               "Programas reales que modela (docs/trust/validation.md)"},
+      kProgramDefaults{"Defaults of each program", "Valores por defecto de cada programa"};
+  Rows defaults;
+  for (const FieldInfo& field : protocol.parameters)
+    for (const ProgramDefault& one : field.program_defaults)
+      defaults.push_back({fmt::format("{}={}", field.name, one.program), std::string(one.parameter),
+                          std::string(one.value)});
+  const std::string names =
+      protocol.real_programs.empty() ? "" : fmt::format("  {}\n", protocol.real_programs);
+  return section(kProgramDefaults, table(defaults), language) + section(kRealPrograms, names, language);
+}
+
 }  // namespace
 
 std::string protocol_page(const ProtocolInfo& p, Language language) {
@@ -80,11 +94,13 @@ std::string protocol_page(const ProtocolInfo& p, Language language) {
   };
   page += section(sentence::describe_parameters,
                   field_table(p.parameters, population->config(0), language, chosen), language);
-  page += section(
-      kDescribeGuarantees,
-      rows_of(p.guarantees,
-              [&](const Guarantee& g) { return std::vector<std::string>{std::string(g.name), in(g.says)}; }),
-      language);
+  page += program_sections(p, language);
+  page += section(kDescribeGuarantees,
+                  rows_of(p.guarantees,
+                          [&](const Guarantee& g) {
+                            return std::vector<std::string>{std::string(g.name), in(g.says)};
+                          }),
+                  language);
   page +=
       section({"Invariants, judged in every scenario", "Invariantes, que se evalúan en todos los escenarios"},
               rows_of(p.invariants,
@@ -105,13 +121,13 @@ std::string protocol_page(const ProtocolInfo& p, Language language) {
                             return std::vector<std::string>{called(o.name, o.spanish, language), in(o.help)};
                           }),
                   language);
-  page += section(kDescribeViews,
-                  rows_of(p.views,
-                          [&](const ViewInfo& v) {
-                            return std::vector<std::string>{v.name, in(kind_text(v.kind)), column_names(v),
-                                                            in(v.help)};
-                          }),
-                  language);
+  page += section(
+      kDescribeViews,
+      rows_of(p.views,
+              [&](const ViewInfo& v) {
+                return std::vector<std::string>{v.name, in(kind_text(v.kind)), column_names(v), in(v.help)};
+              }),
+      language);
   page += section(kDescribeMarks,
                   rows_of(p.marks,
                           [&](const MarkInfo& m) {
@@ -134,20 +150,20 @@ std::string protocol_page(const ProtocolInfo& p, Language language) {
   page += section(kDescribeUses, services(p.uses), language);
   page += section(kDescribeServes, port_rows(p.serves, language), language);
   page += section(kDescribeCalls, port_rows(p.calls, language), language);
-  page += section(kDescribeMeasures,
-                  rows_of(p.measures,
-                          [&](const Measure& m) {
-                            return std::vector<std::string>{std::string(m.name),
-                                                            std::string(m.says.in(language))};
-                          }),
-                  language);
-  page += section(kDescribeTotals,
-                  rows_of(p.totals,
-                          [&](const Total& t) {
-                            return std::vector<std::string>{std::string(t.name),
-                                                            std::string(t.says.in(language))};
-                          }),
-                  language);
+  page += section(
+      kDescribeMeasures,
+      rows_of(p.measures,
+              [&](const Measure& m) {
+                return std::vector<std::string>{std::string(m.name), std::string(m.says.in(language))};
+              }),
+      language);
+  page += section(
+      kDescribeTotals,
+      rows_of(p.totals,
+              [&](const Total& t) {
+                return std::vector<std::string>{std::string(t.name), std::string(t.says.in(language))};
+              }),
+      language);
   page += comparison_sections(p, language);
   if (!p.operations.empty())
     page += section(kDescribeOperations, "  " + p.history + ": " + names_of(p.operations) + "\n", language);

@@ -59,14 +59,26 @@ std::uint64_t RequestConnections::answered(Ticket ticket, LocalTime now) {
   return slot->number;
 }
 
-std::optional<RequestConnections::Lost> RequestConnections::release(NodeId peer, Lane lane,
-                                                                    ConnectionEnd why) {
+std::optional<std::uint32_t> RequestConnections::position_of(NodeId peer, Lane lane) const {
   const std::uint32_t position = lane_number(kHttpPrefix, lane).value_or(~0U) / 2;
   if (position >= slots_.size() || slots_[position].lane != lane || slots_[position].target != peer)
     return {};
-  const Slot slot = std::exchange(slots_[position], {});
-  unused_.push_back(position);
-  if (slot.state == Slot::State::idle) std::erase(idle_[peer], position);
+  return position;
+}
+
+std::optional<std::uint64_t> RequestConnections::number_on(NodeId peer, Lane lane) const {
+  const auto position = position_of(peer, lane);
+  if (!position || slots_[*position].state != Slot::State::busy) return {};
+  return slots_[*position].number;
+}
+
+std::optional<RequestConnections::Lost> RequestConnections::release(NodeId peer, Lane lane,
+                                                                    ConnectionEnd why) {
+  const auto position = position_of(peer, lane);
+  if (!position) return {};
+  const Slot slot = std::exchange(slots_[*position], {});
+  unused_.push_back(*position);
+  if (slot.state == Slot::State::idle) std::erase(idle_[peer], *position);
   if (slot.state != Slot::State::busy) return {};
   return Lost{slot.number, why == ConnectionEnd::refused ? Result::refused : Result::unanswered};
 }

@@ -28,6 +28,13 @@ void reply(Ctx& ctx, NodeId client, const Answer& answer) {
   ctx.send(client, answer, lane_of(answer.number));
 }
 
+/// For a client that treats a failed connect differently from a missing answer.
+inline constexpr ConnectionSettings kTcpToKernel = [] {
+  ConnectionSettings settings = kLinuxTcp;
+  settings.connects_in_pause = true;
+  return settings;
+}();
+
 /// The client's side. On the wire, a request's number is a ticket that names its connection. A value.
 class RequestConnections {
  public:
@@ -35,7 +42,8 @@ class RequestConnections {
 
   /// Sends on an idle connection, or on a new one. `request.number` must be below 2^63 + 2^62.
   template <class Ctx, class Message>
-  Ticket send(Ctx& ctx, Carrier carrier, NodeId target, Message request) {
+  Ticket send(Ctx& ctx, Carrier carrier, NodeId target, Message request,
+              const ConnectionSettings& tcp = kLinuxTcp) {
     if (carrier == Carrier::datagrams || target == ctx.self()) {
       ctx.send(target, request);
       return request.number;
@@ -44,7 +52,7 @@ class RequestConnections {
     if (!idle.empty() && ctx.now() - slots_[idle.back()].idle_since > kKeepAlive) close_idle(ctx, target);
     const bool is_new = idle.empty();
     const Slot& slot = occupy({ctx.self(), target}, idle, request.number);
-    if (is_new) ctx.template open<Port>(target, slot.lane, kLinuxTcp);
+    if (is_new) ctx.template open<Port>(target, slot.lane, tcp);
     request.number = slot.ticket;
     ctx.send(target, request, slot.lane);
     return slot.ticket;
@@ -53,6 +61,27 @@ class RequestConnections {
   /// Frees the connection of an answer, and returns the client's own number of the request. Returns a number
   /// that no request has if the client has given up.
   std::uint64_t answered(Ticket ticket, LocalTime now);
+
+  /// The same, but without `keeps_alive` it closes the connection.
+  template <class Ctx>
+  std::uint64_t answered(Ctx& ctx, Ticket ticket, bool keeps_alive) {
+    Slot* const slot = busy_slot(ticket);
+    if (keeps_alive || slot == nullptr) return answered(ticket, ctx.now());
+    close(ctx, *slot);
+    return slot->number;
+  }
+
+  /// Opens a new connection, and sends nothing. It counts as an unanswered request with that number.
+  template <class Ctx>
+  Ticket connect(Ctx& ctx, NodeId target, std::uint64_t number) {
+    std::vector<std::uint32_t> none_idle;
+    const Slot& slot = occupy({ctx.self(), target}, none_idle, number);
+    ctx.template open<Port>(target, slot.lane, kTcpToKernel);
+    return slot.ticket;
+  }
+
+  /// The client's own number of the unanswered request on that connection, if it has one.
+  std::optional<std::uint64_t> number_on(NodeId peer, Lane lane) const;
 
   /// Whether the unanswered request had to open its connection first.
   bool has_new_connection(Ticket ticket) {
@@ -99,6 +128,8 @@ class RequestConnections {
 
   const Slot& occupy(Ends ends, std::vector<std::uint32_t>& idle, std::uint64_t number);
   Slot* busy_slot(Ticket ticket);
+  /// The position of that connection's slot. Nothing if this client has not opened it.
+  std::optional<std::uint32_t> position_of(NodeId peer, Lane lane) const;
   std::optional<Lost> release(NodeId peer, Lane lane, ConnectionEnd why);
 
   /// The slot is used again only after its on_ended.

@@ -248,7 +248,9 @@ void Lanes::segment_at_door(RunState& run, Above above, const Event& event) {
     return lose_segment(run, number, node, kNoFault, Drop::node_down);
   }
   if (!is_there) return lose_segment(run, number, node, transport_.addresses().mover(node), Drop::moved);
-  if (run.nodes.is_paused(node) && !c.runs_in_kernel()) {
+  const bool is_for_host = streams_.segments[number].kind == Segment::Kind::open && c.two_way() &&
+                           c.two_way()->settings.connects_in_pause;
+  if (run.nodes.is_paused(node) && !c.runs_in_kernel() && !is_for_host) {
     run.park(event, node);
     return note_stall(run, number, Drop::none, run.paused[node].by);
   }

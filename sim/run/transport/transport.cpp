@@ -33,6 +33,13 @@ Transport::Transport(const Blueprint& blueprint)
   if (streams_.controls_congestion) network_.limit_queues();
   formats_.of_nodes = formats_of(blueprint.scenario);
   aside_ = wraps_ || is_routed();
+  for (const Group& group : blueprint.scenario.groups)
+    if (group.zone != zone_of(group.first)) zones_[group.first] = group.zone;
+}
+
+std::string_view Transport::zone_of(NodeId node) const {
+  const auto next = zones_.upper_bound(node);
+  return next == zones_.begin() ? std::string_view() : std::prev(next)->second;
 }
 
 /// Sends a message without a lane at key.sent, which is now. A datagram may get a second copy.

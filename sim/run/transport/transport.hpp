@@ -5,6 +5,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/net/network.hpp"
@@ -39,6 +41,7 @@ class Transport final : public Vicinity {
     return system != streams_.systems.end() && system->second == incarnation;
   }
   bool has_remoting(NodeId node) const override { return associations_.has_remoting(node); }
+  std::string_view zone_of(NodeId node) const override;
   ConnectionState connection(NodeId node, LayerId layer, NodeId peer, Lane lane) const override;
 
   // Sending and delivery.
@@ -234,6 +237,8 @@ class Transport final : public Vicinity {
   Associations associations_;
   /// Held packets, by the cut or hold that stopped them.
   std::map<FaultId, std::vector<Held>> held_;
+  /// Each entry is the first node of a range with one zone. The nodes before the first entry have no zone.
+  std::map<NodeId, std::string> zones_;
 };
 
 }  // namespace netsplit

@@ -1,0 +1,19 @@
+#pragma once
+// Gives a layer the defaults of the real program that its parameter `like` selects.
+
+#include <cstddef>
+
+#include "sim/scenario/reading.hpp"
+
+namespace netsplit {
+
+/// Adds the program's default for each parameter that the entry omits, also inside a chosen alternative.
+/// Changes nothing if the entry selects no program.
+void add_program_defaults(Reading& reading, StackEntry& entry);
+
+/// Returns `value`, a value of that parameter of the entry. If it is an alternative, it gets the program's
+/// defaults for the fields that it omits.
+FieldValue with_program_defaults(Reading& reading, const StackEntry& entry, std::size_t parameter,
+                                 FieldValue value);
+
+}  // namespace netsplit
