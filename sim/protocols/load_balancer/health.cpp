@@ -41,7 +41,7 @@ void LoadBalancer::on_check_timeout(Ctx& ctx, NodeId target) {
   if (runs_operation)
     judge(ctx, place, false,
           {.says = say(kOperationIsLate, checks->fall, checks->operation.text(),
-                       duration_text(checks->timeout))});
+                       duration_text(checks->time_limit()))});
   else judge(ctx, place, false, is_silent ? Because{} : why_slow(place));
   connections_.give_up(ctx, health.check_ticket);
 }
@@ -72,29 +72,49 @@ void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Check& check
   serving::reply(ctx, from, serving::Checked{check.number, !check.deep || !up_.empty()});
 }
 
-/// Who has not answered the last check is not asked again until that is over.
-void LoadBalancer::check_all(Ctx& ctx) {
-  const Checks& checks = std::get<Checks>(ctx.config().health);
-  for (std::size_t place = 0; place < targets_.size(); ++place) {
-    if (health_[place].asked != 0 || contains(durable.unready, targets_[place].node)) continue;
-    const NodeId target = targets_[place].node;
-    health_[place].asked = ++next_;
-    health_[place].asked_at = ctx.now();
-    const auto send = [&](const auto& message) {
-      return connections_.send(ctx, ctx.config().transport, target, message);
-    };
-    health_[place].check_ticket =
-        checks.operation.empty()
-            ? send(serving::Check{next_, checks.kind == CheckKind::deep})
-            : send(serving::Request{next_, checks.timeout, false, serving::operation_code(checks.operation)});
-    ctx.arm(Timer::check_timeout, checks.timeout, target);
+/// HAProxy spreads its first checks over one interval. After that, each target has its own rhythm.
+void LoadBalancer::start_checks(Ctx& ctx, const Checks& checks) {
+  if (ctx.config().like != Program::haproxy) {
+    ctx.arm_every(Timer::check, checks.interval);
+    return check_all(ctx);
   }
+  for (std::int64_t place = 0; place < std::ssize(targets_); ++place)
+    ctx.arm(Timer::next_check, checks.interval / std::ssize(targets_) * place,
+            targets_[static_cast<std::size_t>(place)].node);
+}
+
+void LoadBalancer::check_all(Ctx& ctx) {
+  for (std::size_t place = 0; place < targets_.size(); ++place) check(ctx, place);
+}
+
+/// A target gets no new check while one is open. `place` may be that of no target.
+void LoadBalancer::check(Ctx& ctx, std::size_t place) {
+  const auto* checks = std::get_if<Checks>(&ctx.config().health);
+  if (checks == nullptr || place == targets_.size()) return;
+  const NodeId target = targets_[place].node;
+  Health& health = health_[place];
+  if (health.asked != 0 || contains(durable.unready, target)) return;
+  health.asked = ++next_;
+  health.asked_at = ctx.now();
+  health.only_connects =
+      checks->kind == CheckKind::connect && checks->operation.empty() && target != ctx.self();
+  const auto send = [&](const auto& message) {
+    return connections_.send(ctx, ctx.config().transport, target, message);
+  };
+  if (health.only_connects) health.check_ticket = connections_.connect(ctx, target, next_);
+  else if (checks->operation.empty())
+    health.check_ticket = send(serving::Check{next_, checks->kind == CheckKind::deep});
+  else
+    health.check_ticket = send(
+        serving::Request{next_, checks->time_limit(), false, serving::operation_code(checks->operation)});
+  ctx.arm(Timer::check_timeout, checks->time_limit(), target);
 }
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Checked& checked) {
   hear(ctx, from);
   end_check(ctx, from,
-            {connections_.answered(checked.number, ctx.now()), checked.well, checked.lacks_dependency});
+            {connections_.answered(ctx, checked.number, ctx.config().keep_alive), checked.well,
+             checked.lacks_dependency});
 }
 
 bool LoadBalancer::end_check(Ctx& ctx, NodeId from, const serving::Checked& checked) {
@@ -116,6 +136,8 @@ void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& 
   if (checks == nullptr) return;
   Health& health = health_[place];
   health.asked = 0;
+  if (ctx.config().like == Program::haproxy)
+    ctx.arm(Timer::next_check, checks->interval, targets_[place].node);
   if (std::exchange(health.is_new, false)) {
     health.up = well;
     health.was_never_up = !well;
@@ -190,6 +212,7 @@ void LoadBalancer::set_ready(Ctx& ctx, NodeId pod, bool is_ready) {
   if (is_ready) {
     health_[place] = Health{.heard = ctx.now()};
     ctx.disarm(Timer::check_timeout, pod);
+    if (ctx.config().like == Program::haproxy) ctx.arm(Timer::next_check, Duration{0}, pod);
   }
   count_up(ctx);
 }
@@ -206,7 +229,8 @@ void LoadBalancer::count_up(Ctx& ctx) {
     if (contains(durable.unready, targets_[place].node)) continue;
     in_.push_back(place);
     const Health& health = health_[place];
-    if (health.up && !health.ejection.is_out && (!health.is_new || are_all_new)) up_.push_back(place);
+    if (health.up && !health.ejection.is_out && !health.passive.is_blocked && (!health.is_new || are_all_new))
+      up_.push_back(place);
   }
   const auto all = static_cast<std::uint32_t>(in_.size());
   const double enough = ctx.config().healthy_panic_threshold.value * static_cast<double>(all);

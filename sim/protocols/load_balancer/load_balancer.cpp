@@ -39,8 +39,13 @@ void LoadBalancer::on_configured(Ctx& ctx) {
     targets.push_back(known ? targets_[before] : Target{.node = node});
     health.push_back(known && checks != nullptr ? health_[before] : Health{.heard = ctx.now()});
     if (!known && checks != nullptr) health.back().is_new = checks->check_first;
-    if (known) health.back().ejection = health_[before].ejection;
-    if (std::holds_alternative<NoDetection>(config.outlier_detection)) health.back().ejection = {};
+    // HAProxy takes a new target out at its first failed check.
+    if (!known && checks != nullptr && config.like == Program::haproxy)
+      health.back().contrary = checks->fall - 1;
+    const bool has_detection = std::holds_alternative<ConsecutiveErrors>(config.outlier_detection),
+               is_passive = std::holds_alternative<PassiveChecks>(config.outlier_detection);
+    health.back().ejection = known && has_detection ? health_[before].ejection : Ejection{};
+    health.back().passive = known && is_passive ? health_[before].passive : PassiveRecord{};
   }
   if (checks == nullptr)
     for (const Target& target : targets_) ctx.disarm(Timer::check_timeout, target.node);
@@ -52,10 +57,7 @@ void LoadBalancer::on_configured(Ctx& ctx) {
   ctx.disarm(Timer::outliers);
   if (const auto* detection = std::get_if<ConsecutiveErrors>(&config.outlier_detection))
     ctx.arm_every(Timer::outliers, detection->interval);
-  if (checks != nullptr) {
-    ctx.arm_every(Timer::check, checks->interval);
-    check_all(ctx);
-  }
+  if (checks != nullptr) start_checks(ctx, *checks);
   if (const auto* reported = std::get_if<ReportedLoad>(&config.policy)) {
     ctx.arm_every(Timer::report, reported->period);
     ask_loads(ctx);
@@ -64,11 +66,11 @@ void LoadBalancer::on_configured(Ctx& ctx) {
 
 void LoadBalancer::on_timer(Ctx& ctx, Timer timer, About subject) {
   switch (timer) {
-    case Timer::request: {
-      const serving::RequestConnections::Ticket ticket = pending_.at(subject.value).ticket;
-      end(ctx, subject.value, serving::Result::unanswered);
-      return connections_.give_up(ctx, ticket);
-    }
+    case Timer::connect:
+    case Timer::request: return time_out(ctx, subject.value);
+    case Timer::retry: return retry_after_wait(ctx, subject.value);
+    case Timer::fail_timeout: return end_block(ctx, subject.node());
+    case Timer::next_check: return check(ctx, place_of(subject.node()));
     case Timer::pod_silent:
       if (!contains(durable.published, subject.node())) set_ready(ctx, subject.node(), false);
       return;
@@ -82,6 +84,14 @@ void LoadBalancer::on_timer(Ctx& ctx, Timer timer, About subject) {
     }
     case Timer::check_timeout: return on_check_timeout(ctx, subject.node());
   }
+}
+
+void LoadBalancer::time_out(Ctx& ctx, std::uint64_t id) {
+  const Forwarded& request = pending_.at(id);
+  const serving::RequestConnections::Ticket ticket = request.ticket;
+  end(ctx, id,
+      {serving::Result::unanswered, request.is_connecting ? FailureKind::connect : FailureKind::no_answer});
+  connections_.give_up(ctx, ticket);
 }
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Request& request) {
@@ -109,6 +119,8 @@ std::size_t LoadBalancer::choose(Ctx& ctx, const Forwarded& request) {
     const std::size_t place = place_of(request.visit->cookies.server);
     if (place < targets_.size() && std::binary_search(in_.begin(), in_.end(), place)) return place;
   }
+  if (!request.tried.empty())
+    return chooser_.choose(ctx.config().policy, targets_, untried(request), targets_.size(), ctx.random());
   return chooser_.choose(ctx.config().policy, targets_, in_, place_of(request.target), ctx.random());
 }
 
@@ -123,23 +135,34 @@ void LoadBalancer::forward(Ctx& ctx, Forwarded request) {
   without_target_ = false;
   if (in_.size() < targets_.size()) ctx.read(kRotation);
   const std::size_t place = choose(ctx, request);
+  attempt(ctx, std::move(request), place);
+}
+
+void LoadBalancer::attempt(Ctx& ctx, Forwarded request, std::size_t place) {
   Target& target = targets_[place];
-  const Duration timeout = ctx.config().timeout;
+  const Duration timeout = ctx.config().timeout, connect_timeout = ctx.config().connect_timeout;
   const std::uint64_t id = ++next_;
   ++target.connections;
   request.target = target.node;
-  request.timed = timeout > Duration{0};
   request.sent = ctx.now();
   const bool again = request.again || request.retries > 0;
+  const bool watches_connects =
+      connect_timeout > Duration{0} || ctx.config().retry_on == FailureKind::connect;
   const auto send = [&](const auto& message) {
-    return connections_.send(ctx, ctx.config().transport, target.node, message);
+    return connections_.send(ctx, ctx.config().transport, target.node, message,
+                             watches_connects ? serving::kTcpToKernel : kLinuxTcp);
   };
   request.ticket =
       request.visit
           ? send(visits::Visit{id, request.visit->wish, request.visit->cookies})
           : send(serving::Request{id, patience(ctx, request), again, request.operation, request.key});
-  if (request.timed) ctx.arm(Timer::request, timeout, About{id});
+  request.is_connecting = connections_.has_new_connection(request.ticket);
+  const bool has_own_limit = request.is_connecting && connect_timeout > Duration{0};
+  request.timer.reset();
+  if (has_own_limit || timeout > Duration{0}) request.timer = has_own_limit ? Timer::connect : Timer::request;
+  if (request.timer) ctx.arm(*request.timer, has_own_limit ? connect_timeout : timeout, About{id});
   pending_[id] = request;
+  note_passive_attempt(ctx, place);
   retries_.send(ctx, request.retries > 0, last_failure_);
   if (stacked_.add(request.again && request.retries > 0) == resilience::Lately::Turn::begins) {
     Because because{.says = say(kTwoLayers)};
@@ -156,12 +179,6 @@ Duration LoadBalancer::patience(Ctx& ctx, const Forwarded& request) {
   return timeout > Duration{0} ? std::min(timeout, left) : left;
 }
 
-bool LoadBalancer::may_retry(Ctx& ctx, const Forwarded& request) {
-  if (request.retries >= ctx.config().retries || in_.empty()) return false;
-  const auto* budget = std::get_if<resilience::BudgetSettings>(&ctx.config().retry_budget);
-  return budget == nullptr || budget_.spend(ctx, *budget);
-}
-
 void LoadBalancer::hear(Ctx& ctx, NodeId from) {
   const std::size_t place = place_of(from);
   if (place == targets_.size()) return;
@@ -173,10 +190,28 @@ void LoadBalancer::hear(Ctx& ctx, NodeId from) {
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Reply& reply) {
   hear(ctx, from);
-  const std::uint64_t number = connections_.answered(reply.number, ctx.now());
+  const std::uint64_t number = connections_.answered(ctx, reply.number, ctx.config().keep_alive);
   // Checks and requests share one series of numbers, in which 0 means no check.
   if (number == 0 || !end_check(ctx, from, {number, reply.result == serving::Result::ok}))
-    end(ctx, number, reply.result);
+    end(ctx, number, {reply.result});
+}
+
+void LoadBalancer::on_connected(Ctx& ctx, NodeId peer, Lane lane) {
+  const auto number = connections_.number_on(peer, lane);
+  if (!number) return;
+  if (const auto found = pending_.find(*number); found != pending_.end()) {
+    Forwarded& request = found->second;
+    request.is_connecting = false;
+    if (request.timer != Timer::connect) return;
+    ctx.disarm(*std::exchange(request.timer, {}), About{*number});
+    if (ctx.config().timeout == Duration{0}) return;
+    request.timer = Timer::request;
+    return ctx.arm(Timer::request, ctx.config().timeout, About{*number});
+  }
+  const std::size_t place = place_of(peer);
+  if (place == targets_.size() || health_[place].asked != *number || !health_[place].only_connects) return;
+  connections_.give_up(ctx, health_[place].check_ticket);
+  end_check(ctx, peer, {*number, true});
 }
 
 void LoadBalancer::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
@@ -184,7 +219,9 @@ void LoadBalancer::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why)
   if (!lost) return;
   const std::size_t place = place_of(peer);
   if (place == targets_.size() || health_[place].asked != lost->number)
-    return end(ctx, lost->number, lost->result);
+    return end(ctx, lost->number,
+               {lost->result,
+                lost->result == serving::Result::refused ? FailureKind::connect : FailureKind::no_answer});
   ctx.disarm(Timer::check_timeout, peer);
   ctx.missing(peer, health_[place].asked_at);
   judge(ctx, place, false);
@@ -193,8 +230,8 @@ void LoadBalancer::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why)
 /// Who is to log in was served well, as far as the balancer is concerned.
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const visits::Visited& visited) {
   hear(ctx, from);
-  end(ctx, connections_.answered(visited.number, ctx.now()),
-      visited.verdict == visits::Verdict::failed ? serving::Result::failed : serving::Result::ok, visited);
+  end(ctx, connections_.answered(ctx, visited.number, ctx.config().keep_alive),
+      {visited.verdict == visits::Verdict::failed ? serving::Result::failed : serving::Result::ok}, visited);
 }
 
 void LoadBalancer::answer(Ctx& ctx, const Forwarded& request, serving::Result result,
@@ -209,16 +246,18 @@ void LoadBalancer::answer(Ctx& ctx, const Forwarded& request, serving::Result re
   serving::reply(ctx, request.client, reply);
 }
 
-void LoadBalancer::end(Ctx& ctx, std::uint64_t id, serving::Result result, const visits::Visited& visited) {
+void LoadBalancer::end(Ctx& ctx, std::uint64_t id, Ending ending, const visits::Visited& visited) {
+  const serving::Result result = ending.result;
   const auto found = pending_.find(id);
   if (found == pending_.end()) return;
-  Forwarded request = found->second;
+  Forwarded request = std::move(found->second);
   pending_.erase(found);
-  if (request.timed) ctx.disarm(Timer::request, About{id});
+  if (request.timer) ctx.disarm(*request.timer, About{id});
   note_answer(request, result);
   if (result == serving::Result::refused || result == serving::Result::unanswered)
     note_kept_target(ctx, request);
   watch_for_outlier(ctx, request.target, result);
+  judge_passively(ctx, request.target, ending);
   if (const Duration penalty = ctx.config().error_penalty;
       result == serving::Result::failed && penalty > Duration{0}) {
     penalties_[id] = request.target;
@@ -227,11 +266,8 @@ void LoadBalancer::end(Ctx& ctx, std::uint64_t id, serving::Result result, const
     --targets_[place].connections;
   }
   if (result == serving::Result::unanswered) request.may_be_done = true;
-  if (result != serving::Result::ok && may_retry(ctx, request)) {
-    ++retried_;
-    ++request.retries;
-    return forward(ctx, request);
-  }
+  if (result == serving::Result::ok) not_retried_.add(false);
+  else if (retry(ctx, request, ending)) return;
   ++(result == serving::Result::ok ? served_ : result == serving::Result::refused ? refused_ : failed_);
   const bool is_unclear = result != serving::Result::ok && request.may_be_done;
   answer(ctx, request, is_unclear ? serving::Result::unanswered : result, visited);
@@ -300,7 +336,7 @@ void LoadBalancer::badge(const LoadBalancer& self, Badge& b) {
   b.harm({"refused", "rechazadas"}, self.refused_);
   NodeSet left_out;
   for (std::uint32_t place = 0; place < self.targets_.size(); ++place)
-    if (self.health_[place].out_since > LocalTime{} &&
+    if ((self.health_[place].out_since > LocalTime{} || self.health_[place].passive.is_blocked) &&
         !std::binary_search(self.in_.begin(), self.in_.end(), place))
       left_out.push_back(self.targets_[place].node);
   if (!left_out.empty() && self.durable.published.empty())
@@ -327,7 +363,7 @@ void LoadBalancer::observe(Observed<LoadBalancer>& o) {
   o.number("failed", [](const LoadBalancer& b) { return b.failed_; },
            {"requests that timed out or failed", "peticiones sin respuesta a tiempo, o fallidas"});
   o.number("retried", [](const LoadBalancer& b) { return b.retried_; },
-           {"requests retried on another target", "peticiones reintentadas en otro destino"});
+           {"retries of requests", "reintentos de peticiones"});
 }
 
 }  // namespace netsplit::balancing

@@ -25,8 +25,21 @@
 
 namespace netsplit::balancing {
 
-/// Whether a check asks the process alone or a request's whole way.
-enum class CheckKind : std::uint8_t { shallow, deep };
+/// The real program whose defaults and fixed rules apply.
+enum class Program : std::uint8_t { none, haproxy, nginx };
+
+enum class CheckKind : std::uint8_t {
+  shallow,  ///< the process answers
+  deep,     ///< the check takes the path of a request
+  connect,  ///< the kernel accepts a connection, also for a process that hangs
+};
+
+/// How far a failed attempt came. Retrying one kind implies retrying the kinds before it.
+enum class FailureKind : std::uint8_t {
+  connect,    ///< no connection opened
+  no_answer,  ///< the timeout passed, or the connection broke
+  answer,     ///< the target answered with an error or a refusal
+};
 
 struct Off {
   static constexpr std::string_view name = "off";
@@ -38,6 +51,7 @@ struct Checks {
   static constexpr std::string_view name = "checks";
   static constexpr Text help{"checks each target periodically", "comprueba cada destino periódicamente"};
   Duration interval = std::chrono::seconds{2};
+  /// 0: the interval.
   Duration timeout = std::chrono::seconds{1};
   std::uint32_t rise = 2;
   std::uint32_t fall = 3;
@@ -45,11 +59,13 @@ struct Checks {
   bool check_first = false;
   /// If set, a check is a request for this operation, and `kind` has no effect.
   Label operation{};
+  Duration time_limit() const { return timeout > Duration{0} ? timeout : interval; }
   static void fields(Fields<Checks>& f);
 };
 
 struct LoadBalancer {
   static constexpr std::string_view name = "load-balancer";
+  static constexpr std::string_view real_programs = "HAProxy, nginx, Envoy";
   static constexpr Appearance appearance{NodeRole::balancer};
   static constexpr std::string_view synonyms =
       "balancer, LB, proxy, HAProxy, nginx, Envoy, load balancing, balanceo de carga, balanceador";
@@ -78,6 +94,13 @@ struct LoadBalancer {
     Probability healthy_panic_threshold{0};
     OutlierDetection outlier_detection;
     serving::Carrier transport = serving::Carrier::tcp;
+    Program like = Program::none;
+    /// The last kind of failure that is retried.
+    FailureKind retry_on = FailureKind::answer;
+    bool redispatch = true;
+    /// 0: `timeout` also covers the opening of the connection.
+    Duration connect_timeout{0};
+    bool keep_alive = true;
     static void fields(Fields<Config>& f);
   };
 
@@ -94,15 +117,29 @@ struct LoadBalancer {
       List<serving::Replies, serving::Port, visits::Port, visits::Replies, pods::Watch, k8s::EndpointWatch>;
   using Marks = List<TakeOut, PutBack, NoTarget, Sinkhole, serving::RetryStorm, serving::RetriesFade, Panics,
                      Ejects, EjectionEnds, serving::StackedRetries, TakeIn, serving::BudgetSpent,
-                     StaleEndpoint, UncheckedTarget, EjectionDenied>;
-  enum class Timer : std::uint8_t { request, report, check, check_timeout, penalty, outliers, pod_silent };
-  static constexpr std::string_view timer_names[] = {"request", "report",   "check",     "check-timeout",
-                                                     "penalty", "outliers", "pod-silent"};
+                     StaleEndpoint, UncheckedTarget, EjectionDenied, NotRetried>;
+  enum class Timer : std::uint8_t {
+    request,
+    report,
+    check,
+    check_timeout,
+    penalty,
+    outliers,
+    pod_silent,
+    connect,
+    retry,
+    next_check,
+    fail_timeout
+  };
+  static constexpr std::string_view timer_names[] = {"request", "report",     "check",       "check-timeout",
+                                                     "penalty", "outliers",   "pod-silent",  "connect",
+                                                     "retry",   "next-check", "fail-timeout"};
   enum Remembered : std::uint8_t { kRotation };
   static constexpr causes::Stored stored[] = {
       {.name = "rotation", .says = {"{node} has no healthy target", "{node} no tiene ningún destino sano"}}};
   static constexpr causes::Deadline deadlines[] = {{Timer::request, "timeout"},
-                                                   {Timer::check_timeout, "health.timeout"}};
+                                                   {Timer::check_timeout, "health.timeout"},
+                                                   {Timer::connect, "connect-timeout"}};
 
   static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
@@ -119,6 +156,7 @@ struct LoadBalancer {
   void on_message(Context<LoadBalancer>& ctx, NodeId from, const visits::Visited& visited);
   void on_message(Context<LoadBalancer>& ctx, NodeId from, const pods::PodIs& pod);
   void on_message(Context<LoadBalancer>& ctx, NodeId from, const k8s::Endpoints& endpoints);
+  void on_connected(Context<LoadBalancer>& ctx, NodeId peer, Lane lane);
   void on_ended(Context<LoadBalancer>& ctx, NodeId peer, Lane lane, ConnectionEnd why);
   void on_timer(Context<LoadBalancer>& ctx, Timer timer, About subject);
 
@@ -134,7 +172,8 @@ struct LoadBalancer {
     std::uint64_t number = 0;
     NodeId target = kNobody;
     std::uint32_t retries = 0;
-    bool timed = false;
+    /// The timer that limits the attempt now.
+    std::optional<Timer> timer{};
     /// Where it is a browser's.
     std::optional<visits::Visit> visit;
     LocalTime sent{};
@@ -147,6 +186,16 @@ struct LoadBalancer {
     /// As in the request.
     std::uint32_t operation = 0, key = 0;
     serving::RequestConnections::Ticket ticket = 0;
+    /// The attempt has a new connection that is not open yet.
+    bool is_connecting = false;
+    /// With Program::nginx: the targets that it has failed at.
+    NodeSet tried{};
+  };
+  /// How an attempt ended.
+  struct Ending {
+    serving::Result result = serving::Result::ok;
+    /// Has no meaning for Result::ok.
+    FailureKind failure = FailureKind::answer;
   };
   /// The checks' opinion of a target, by its place among the targets.
   struct Health {
@@ -171,11 +220,14 @@ struct LoadBalancer {
     std::uint64_t all_got = 0;
     bool is_sinkhole = false;
     Ejection ejection;
+    PassiveRecord passive;
     /// With `check-first`: its first check has not ended yet.
     bool is_new = false;
     /// It failed that check and has not been in rotation yet.
     bool was_never_up = false;
     serving::RequestConnections::Ticket check_ticket = 0;
+    /// The open check passes as soon as its connection opens.
+    bool only_connects = false;
     /// Requests that failed since its last message, and when the first of them was sent.
     std::uint32_t unanswered = 0;
     LocalTime silent_since{};
@@ -193,8 +245,23 @@ struct LoadBalancer {
   void forward(Ctx& ctx, Forwarded request);
   /// How long anybody waits for the answer to what is sent now.
   static Duration patience(Ctx& ctx, const Forwarded& request);
-  /// Whether it may be tried once more.
-  bool may_retry(Ctx& ctx, const Forwarded& request);
+  /// Sends the request to that target.
+  void attempt(Ctx& ctx, Forwarded request, std::size_t place);
+  void time_out(Ctx& ctx, std::uint64_t id);
+
+  // retries.cpp
+  /// Starts another attempt, now or after a wait, if the settings allow one. Returns whether it did.
+  bool retry(Ctx& ctx, Forwarded request, Ending ending);
+  void retry_after_wait(Ctx& ctx, std::uint64_t id);
+  /// The places of the targets in rotation that the request has not tried, ascending.
+  std::vector<std::uint32_t> untried(const Forwarded& request) const;
+
+  // passive_checks.cpp
+  void note_passive_attempt(Ctx& ctx, std::size_t place);
+  void judge_passively(Ctx& ctx, NodeId target, Ending ending);
+  void block(Ctx& ctx, std::size_t place, const PassiveChecks& settings);
+  void end_block(Ctx& ctx, NodeId target);
+
   /// For the reports: how an attempt failed, and which target draws requests by failing.
   void note_answer(const Forwarded& request, serving::Result result);
   void note_share(Ctx& ctx, std::size_t place);
@@ -204,11 +271,13 @@ struct LoadBalancer {
   /// A place among the targets. Who is stuck to a target that is up goes there again.
   std::size_t choose(Ctx& ctx, const Forwarded& request);
   /// It ended at its target: so it is answered, or tried elsewhere. `visited` is what a visit brought.
-  void end(Ctx& ctx, std::uint64_t id, serving::Result result, const visits::Visited& visited = {});
+  void end(Ctx& ctx, std::uint64_t id, Ending ending, const visits::Visited& visited = {});
   static void answer(Ctx& ctx, const Forwarded& request, serving::Result result,
                      const visits::Visited& visited = {});
   void ask_loads(Ctx& ctx);
+  void start_checks(Ctx& ctx, const Checks& checks);
   void check_all(Ctx& ctx);
+  void check(Ctx& ctx, std::size_t place);
   void judge(Ctx& ctx, std::size_t place, bool well, const Because& because = {});
   /// Judges the answer to a check. Returns false if its number belongs to no check that is open.
   bool end_check(Ctx& ctx, NodeId from, const serving::Checked& checked);
@@ -233,6 +302,8 @@ struct LoadBalancer {
   Chooser chooser_;
   serving::RequestConnections connections_;
   std::map<std::uint64_t, Forwarded> pending_;
+  /// Requests that wait before a retry at the same target. They count as no target's connections.
+  std::map<std::uint64_t, Forwarded> waiting_;
   std::uint64_t next_ = 0;
   bool without_target_ = false;
   std::uint64_t served_ = 0;
@@ -250,6 +321,8 @@ struct LoadBalancer {
   serving::RetryWatch retries_;
   /// Of the last 64 requests that it sent: retries of what its client had retried already.
   resilience::Lately stacked_{16, 4};
+  /// Requests whose failure `retry-on` does not cover.
+  resilience::Lately not_retried_{1, 0};
 };
 
 }  // namespace netsplit::balancing

@@ -148,4 +148,22 @@ struct UncheckedTarget {
   }
 };
 
+/// Mark: a request has retries left, but `retry-on` does not cover its failure. Marked again after 64
+/// successful requests.
+struct NotRetried {
+  static constexpr std::string_view name = "not-retried";
+  static constexpr std::string_view spanish = "no reintenta";
+  static constexpr std::string_view withholds = "node.retried";
+  static constexpr std::string_view settings = "retry-on";
+  static constexpr bool in_fingerprint = false;
+  static constexpr Text says{"{node} does not retry a request that failed at {target}",
+                             "{node} no reintenta una petición que falló en {target}"};
+  static constexpr Text because{"the connection had opened, and retry-on does not cover this failure",
+                                "la conexión llegó a abrirse, y retry-on no incluye este fallo"};
+  NodeId target;
+  static void fields(Fields<NotRetried>& f) {
+    f("target", &NotRetried::target, {"the target of the failed attempt", "el destino del intento fallido"});
+  }
+};
+
 }  // namespace netsplit::balancing

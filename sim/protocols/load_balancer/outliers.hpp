@@ -1,6 +1,6 @@
 #pragma once
 // Outlier detection: a balancer takes out a target that fails too many requests in a row, without asking it
-// anything. Names and defaults are those of Envoy.
+// anything. Names and defaults are those of Envoy and nginx.
 
 #include <cstdint>
 #include <string_view>
@@ -30,7 +30,32 @@ struct ConsecutiveErrors {
   bool allows_ejection(std::ptrdiff_t out, std::size_t targets) const;
   static void fields(Fields<ConsecutiveErrors>& f);
 };
-using OutlierDetection = std::variant<NoDetection, ConsecutiveErrors>;
+
+/// The state of nginx's passive checks for one target. `failed` and `checked` are whole seconds.
+struct PassiveRecord {
+  std::uint32_t fails = 0;
+  /// The last failure.
+  LocalTime failed{};
+  /// The last failure, or the first request after a `fail-timeout` without one. A success erases the
+  /// failures only if this is later than `failed`.
+  LocalTime checked{};
+  /// The target is out of rotation exactly while its timer is armed.
+  bool is_blocked = false;
+  /// It has got one request since its block ended, and that request has not ended.
+  bool is_on_trial = false;
+  LocalTime blocked_since{};
+};
+struct PassiveChecks {
+  static constexpr std::string_view name = "passive";
+  static constexpr Text help{
+      "as in nginx: failures block a target for a while, and then it gets one trial request",
+      "como en nginx: los fallos bloquean un destino durante un tiempo, y después recibe una petición de prueba"};
+  std::uint32_t max_fails = 1;
+  Duration fail_timeout = std::chrono::seconds{10};
+  bool blocks(const PassiveRecord& record) const { return max_fails > 0 && record.fails >= max_fails; }
+  static void fields(Fields<PassiveChecks>& f);
+};
+using OutlierDetection = std::variant<NoDetection, ConsecutiveErrors, PassiveChecks>;
 
 /// What is known of one target.
 struct Ejection {
@@ -47,7 +72,7 @@ struct Ejection {
 struct Ejects {
   static constexpr std::string_view name = "ejects";
   static constexpr std::string_view spanish = "expulsa";
-  static constexpr std::string_view settings = "outlier-detection.errors";
+  static constexpr std::string_view settings = "outlier-detection.errors, outlier-detection.max-fails";
   static constexpr Text says{"{node} ejects {target}", "{node} expulsa del reparto a {target}"};
   static constexpr Text because{
       "{errors} {errors:request|requests in a row} failed there",
@@ -65,7 +90,8 @@ struct EjectionEnds {
   static constexpr std::string_view name = "ejection-ends";
   static constexpr std::string_view spanish = "fin de expulsión";
   static constexpr std::string_view ends = "ejects";
-  static constexpr std::string_view settings = "outlier-detection.base-ejection-time";
+  static constexpr std::string_view settings =
+      "outlier-detection.base-ejection-time, outlier-detection.fail-timeout";
   static constexpr Text says{"{node} tries {target} again", "{node} vuelve a probar con {target}"};
   static constexpr Text because{"the target has been ejected for {time}",
                                 "el destino llevaba {time} expulsado"};

@@ -6,7 +6,26 @@
 
 namespace netsplit::balancing {
 namespace {
-constexpr std::string_view kCheckKinds[] = {"shallow", "deep"};
+constexpr std::string_view kCheckKinds[] = {"shallow", "deep", "connect"};
+constexpr std::string_view kBalancerPrograms[] = {"none", "haproxy", "nginx"};
+constexpr std::string_view kRetriedFailures[] = {"connect-failure", "no-answer", "any-failure"};
+
+/// Sources: the configuration manual of HAProxy 2.6, and those of nginx 1.22's modules for proxies and
+/// upstreams. nginx has no limit on tries, but it tries each server once.
+constexpr ProgramDefault kBalancerDefaults[] = {
+    {"haproxy", "timeout", "0s"},
+    {"haproxy", "retries", "3"},
+    {"haproxy", "retry-on", "connect-failure"},
+    {"haproxy", "redispatch", "false"},
+    {"haproxy", "keep-alive", "false"},
+    {"haproxy", "health.kind", "connect"},
+    {"haproxy", "health.timeout", "0s"},
+    {"nginx", "timeout", "60s"},
+    {"nginx", "retries", "1000"},
+    {"nginx", "retry-on", "no-answer"},
+    {"nginx", "keep-alive", "false"},
+    {"nginx", "outlier-detection", "passive"},
+};
 }  // namespace
 
 void Checks::fields(Fields<Checks>& f) {
@@ -15,8 +34,8 @@ void Checks::fields(Fields<Checks>& f) {
       .at_least(std::chrono::microseconds{1})
       .may_lower();
   f("timeout", &Checks::timeout,
-    {"time after which an unanswered check fails", "tiempo tras el que falla una comprobación sin respuesta"})
-      .at_least(std::chrono::microseconds{1})
+    {"time after which an unanswered check fails; 0s: the interval",
+     "tiempo tras el que falla una comprobación sin respuesta; 0s: el intervalo"})
       .tunable();
   f("rise", &Checks::rise,
     {"successful checks in a row that put a target back into rotation",
@@ -28,9 +47,10 @@ void Checks::fields(Fields<Checks>& f) {
      "comprobaciones fallidas seguidas que retiran un destino del reparto"})
       .at_least(1)
       .tunable();
-  f.word("kind", &Checks::kind, kCheckKinds,
-         {"shallow: the process answers; deep: the check follows the same path as a request",
-          "shallow: responde el proceso; deep: la comprobación sigue el mismo camino que una petición"})
+  f.word(
+       "kind", &Checks::kind, kCheckKinds,
+       {"shallow: the process answers; deep: the check follows the same path as a request; connect: the host accepts a connection",
+        "shallow: responde el proceso; deep: la comprobación sigue el mismo camino que una petición; connect: la máquina acepta una conexión"})
       .may_become("shallow,deep");
   f("operation", &Checks::operation,
     {"the operation of a service that each check runs, with its calls and queries; it replaces kind",
@@ -89,8 +109,8 @@ void LoadBalancer::Config::fields(Fields<Config>& f) {
       .awaits_answer()
       .tunable();
   f("retries", &Config::retries,
-    {"how many more targets are tried when a request is refused or not answered",
-     "a cuántos destinos más se envía una petición rechazada o sin respuesta"})
+    {"further attempts after a failure that retry-on covers",
+     "intentos adicionales tras un fallo incluido en retry-on"})
       .tunable()
       .may_become("1");
   f("retry-budget", &Config::retry_budget,
@@ -114,6 +134,28 @@ void LoadBalancer::Config::fields(Fields<Config>& f) {
     {"whether errors take a target out of rotation", "si los errores retiran un destino del reparto"})
       .may_become("consecutive-5xx");
   f.word("transport", &Config::transport, serving::kCarriers, serving::kCarrierHelp);
+  f.word("like", &Config::like, kBalancerPrograms,
+         {"the real program whose rules and defaults apply",
+          "el programa real cuyas reglas y valores por defecto se aplican"})
+      .selects_defaults(kBalancerDefaults);
+  f.word(
+       "retry-on", &Config::retry_on, kRetriedFailures,
+       {"connect-failure: only if no connection opened; no-answer: also after a timeout or a broken connection; any-failure: also after an error",
+        "connect-failure: solo si no se abrió la conexión; no-answer: también tras un plazo vencido o una conexión rota; any-failure: también tras un error"})
+      .synonyms("proxy-next-upstream")
+      .may_become("no-answer,any-failure");
+  f("redispatch", &Config::redispatch,
+    {"a retry goes to another target; otherwise to the same one",
+     "el reintento va a otro destino; si no, al mismo"})
+      .may_become("true");
+  f("connect-timeout", &Config::connect_timeout,
+    {"how long a connection may take to open; 0s: that time is a part of timeout",
+     "cuánto puede tardar en abrirse una conexión; 0s: ese tiempo forma parte de timeout"})
+      .awaits_answer()
+      .tunable();
+  f("keep-alive", &Config::keep_alive,
+    {"a connection to a target is used again; otherwise each request opens a new one",
+     "la conexión con un destino se reutiliza; si no, cada petición abre una nueva"});
 }
 
 }  // namespace netsplit::balancing
