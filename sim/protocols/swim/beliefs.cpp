@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/base/math.hpp"
+#include "sim/base/say.hpp"
 #include "sim/protocols/swim/swim.hpp"
 
 namespace netsplit::swim {
@@ -14,6 +15,16 @@ std::uint32_t times_passed_on(std::uint32_t lambda, std::size_t members) {
   const auto whole = static_cast<std::uint32_t>(times);
   return static_cast<double>(whole) < times ? whole + 1 : whole;
 }
+
+/// The same in memberlist: lambda times the number of digits of `members`. Source: retransmitLimit in
+/// util.go.
+std::uint32_t retransmit_limit(std::uint32_t lambda, std::size_t members) {
+  std::uint32_t times = 0;
+  for (; members > 0; members /= 10) times += lambda;
+  return times;
+}
+
+constexpr Text kSaidFarewell{"it announced that it leaves", "anunció que se va"};
 
 /// False of a node that a forged message may name.
 bool is_peer(const Context<Swim>& ctx, NodeId node) {
@@ -30,7 +41,8 @@ NodeSet listed(const ProbeOrder& order) {
 /// Marks what the news causes at this node. News without an origin begins with this mark.
 template <class M>
 void mark_news(Context<Swim>& ctx, const M& mark, Update& news) {
-  ctx.mark(mark, {.marks = {news.origin}});
+  const bool is_farewell = news.is_farewell() && news.member != ctx.self();
+  ctx.mark(mark, {.says = is_farewell ? say(kSaidFarewell) : UserText{}, .marks = {news.origin}});
   if (news.origin == MarkId{}) news.origin = ctx.last_mark();
 }
 
@@ -42,16 +54,20 @@ void Swim::hear(Ctx& ctx, const std::vector<Update>& news) {
 
 void Swim::apply(Ctx& ctx, Update news) {
   const Update known = known_[news.member];
-  if (!overrides(news, known) || !is_peer(ctx, news.member)) return;
+  if (confirm(ctx, news)) buffer_.add(news);
+  if (!is_newer(ctx, news, known) || !is_peer(ctx, news.member)) return;
   if (news.member == ctx.self()) return refute(ctx, news);
   const State before = known.state;
   if (news.state == State::faulty) order_.erase(news.member);
   else if (before == State::faulty) order_.insert(ctx.random(), news.member);
+  if (news.state == State::faulty) removed_.try_emplace(news.member, ctx.now());
+  else removed_.erase(news.member);
+  suspicions_.erase(news.member);
   if (news.state == State::suspect) {
     if (before != State::suspect) mark_news(ctx, Suspected{news.member, news.by, news.incarnation}, news);
     else ctx.follow(news.origin);
     // A suspicion of a new incarnation has a whole term again.
-    ctx.arm(Timer::suspicion, ctx.config().suspicion_timeout, news.member);
+    begin_suspicion(ctx, news);
     // Other news in the same message have causes of their own.
     if (before == State::suspect) ctx.follow({});
   } else {
@@ -64,7 +80,22 @@ void Swim::apply(Ctx& ctx, Update news) {
   report(ctx, news.member);
 }
 
+/// Source of memberlist's rules: aliveNode, suspectNode and deadNode in state.go.
+bool Swim::is_newer(const Ctx& ctx, const Update& news, const Update& known) const {
+  if (ctx.config().like == Program::none || known.state == State::alive) return overrides(news, known);
+  if (news.state == State::alive) return overrides(news, known) || is_forgotten(ctx, news.member);
+  return known.state == State::suspect && news.state == State::faulty && overrides(news, known);
+}
+
+std::size_t Swim::known_members(const Ctx& ctx) const {
+  const auto is_remembered = [&](const auto& removed) {
+    return ctx.config().like == Program::memberlist && !is_forgotten(ctx, removed.first);
+  };
+  return order_.size() + 1 + static_cast<std::size_t>(std::ranges::count_if(removed_, is_remembered));
+}
+
 void Swim::refute(Ctx& ctx, Update news) {
+  change_awareness(ctx, 1);
   durable.incarnation = news.incarnation + 1;
   mark_news(ctx, Refute{durable.incarnation, news.by}, news);
   const Update self{ctx.self(), durable.incarnation, State::alive, ctx.self(), ctx.last_mark()};
@@ -93,6 +124,8 @@ void Swim::report(Ctx& ctx, NodeId member) {
 
 std::vector<Update> Swim::news_for(Ctx& ctx, NodeId to) {
   const std::size_t most = ctx.config().updates_per_message;
+  if (ctx.config().like == Program::memberlist)
+    return buffer_.take(most, retransmit_limit(ctx.config().lambda, known_members(ctx)));
   const std::uint32_t times = times_passed_on(ctx.config().lambda, order_.size() + 1);
   const Update known = known_[to];
   // Whoever is off the list is not told in any round: so it is told in each message to it.

@@ -25,6 +25,9 @@ struct Update {
   /// The mark with which this news began. Only reports read it; it has no bytes on the wire.
   MarkId origin{};
 
+  /// The member has announced its own end.
+  bool is_farewell() const { return state == State::faulty && by == member; }
+
   friend bool operator==(const Update& a, const Update& b) {
     return a.member == b.member && a.incarnation == b.incarnation && a.state == b.state && a.by == b.by;
   }
@@ -75,9 +78,48 @@ struct Ack {
   std::size_t wire_bytes() const { return 16 + updates.size() * kUpdateBytes; }
 };
 
+/// "I got your ping-req, but no ack from its target." It shows the initiator that its own links work.
+struct Nack {
+  static constexpr std::string_view name = "nack";
+  static constexpr std::string_view spanish = "una respuesta negativa|respuestas negativas";
+  std::uint64_t sequence = 0;
+  std::vector<Update> updates;
+  std::size_t wire_bytes() const { return 8 + updates.size() * kUpdateBytes; }
+};
+
+/// Updates without a ping.
+struct Gossip {
+  static constexpr std::string_view name = "gossip";
+  static constexpr std::string_view spanish = "un rumor|rumores";
+  std::vector<Update> updates;
+  std::size_t wire_bytes() const { return updates.size() * kUpdateBytes; }
+};
+
+/// A ping or its answer on a TCP connection.
+struct TcpPing {
+  static constexpr std::string_view name = "tcp-ping";
+  static constexpr std::string_view spanish = "un ping por TCP|pings por TCP";
+  std::uint64_t sequence = 0;
+  bool is_answer = false;
+};
+
+/// The sender's whole list, on a TCP connection. The receiver answers with its own.
+struct PushPull {
+  static constexpr std::string_view name = "push-pull";
+  static constexpr MessageLook look = kRoutineMessage;
+  static constexpr std::string_view spanish = "una lista de miembros|listas de miembros";
+  /// Ascending. All other members are alive in their first incarnation, or forgotten.
+  std::vector<Update> differing;
+  NodeSet forgotten;
+  /// The length of the whole list.
+  std::uint32_t members = 0;
+  bool is_answer = false;
+  std::size_t wire_bytes() const { return members * kUpdateBytes; }
+};
+
 struct SwimPort {
   static constexpr std::string_view name = "swim";
-  using Messages = List<Ping, PingReq, Ack>;
+  using Messages = List<Ping, PingReq, Ack, Nack, Gossip, TcpPing, PushPull>;
 };
 
 /// Mark: a round ended, one period after its ping, and no ack had come by any path.
@@ -121,7 +163,7 @@ struct Suspected {
 struct Faulty {
   static constexpr std::string_view name = "faulty";
   static constexpr std::string_view spanish = "quita";
-  static constexpr std::string_view settings = "suspicion, suspicion-timeout, reconnect";
+  static constexpr std::string_view settings = "suspicion, suspicion-timeout, suspicion-mult, reconnect";
   static constexpr Text says{"{node} removes {peer} from the member list",
                              "{node} quita a {peer} de la lista de miembros"};
   static constexpr Text because{"{by} declared {peer} faulty", "{by} dio a {peer} por caído"};

@@ -10,71 +10,10 @@ namespace {
 
 /// All, in the base unit of a share.
 constexpr std::int64_t kWholeShare = 1'000'000'000'000;
-constexpr std::string_view kSelections[] = {"random", "round-robin"};
-constexpr std::string_view kReports[] = {"faulty", "suspect"};
-constexpr std::string_view kSendErrors[] = {"counts", "ignored"};
+/// The addresses with which a member joins. Three is the usual number of Consul's servers.
+constexpr std::size_t kJoinAddresses = 3;
 
 }  // namespace
-
-void Swim::Config::fields(Fields<Config>& f) {
-  using std::chrono::microseconds;
-  f("period", &Config::period,
-    {"the protocol period: one round of pinging, from the ping to the verdict",
-     "el periodo del protocolo: una ronda, del ping al veredicto"})
-      .synonyms("interval, probe-interval")
-      .at_least(microseconds{1})
-      .awaits_answer()
-      .tunable();
-  f("timeout", &Config::timeout,
-    {"after this long without an ack others are asked to ping; less than the period",
-     "pasado este tiempo sin respuesta se pide a otros que pregunten; menor que el periodo"})
-      .at_least(microseconds{1})
-      .may_raise();
-  f("indirect", &Config::indirect,
-    {"k: how many others are asked; 0: none", "k: a cuántos otros se pide; 0: a ninguno"})
-      .may_raise()
-      .may_become("3");
-  f("suspicion", &Config::suspicion,
-    {"a failed round raises a suspicion, which the member may refute; if off, the member is declared "
-     "faulty at once",
-     "una ronda fallida crea una sospecha, que el miembro puede refutar; si se desactiva, se le da "
-     "por caído de inmediato"})
-      .may_become("true");
-  f("suspicion-timeout", &Config::suspicion_timeout,
-    {"a suspect that has not refuted for this long is declared faulty",
-     "quien no refuta la sospecha en este tiempo se da por caído"})
-      .at_least(microseconds{1})
-      .tunable();
-  f.word("selection", &Config::selection, kSelections,
-         {"the target of each round: a random member, or each member in turn in a shuffled order",
-          "el destino de cada ronda: un miembro al azar, o todos por turno en un orden aleatorio"})
-      .may_become("round-robin");
-  f.word("phase", &Config::phase, kPeriodPhases, kPeriodPhaseHelp);
-  f("lambda", &Config::lambda,
-    {"each update is passed on lambda log(n + 1) times, rounded up; natural logarithm",
-     "cada noticia se pasa lambda log(n + 1) veces, redondeado hacia arriba; logaritmo natural"})
-      .at_least(1)
-      .at_most(1000)
-      .may_raise();
-  f("updates-per-message", &Config::updates_per_message,
-    {"updates that a message carries at most; 0: each member learns by its own rounds only",
-     "noticias que lleva un mensaje a lo sumo; 0: cada miembro aprende solo de sus rondas"})
-      .may_raise();
-  f("reconnect", &Config::reconnect,
-    {"how often one of the removed members is still pinged; 0: never, as in the paper",
-     "cada cuánto se hace ping a uno de los miembros eliminados; 0: nunca, como en el artículo"})
-      .may_lower()
-      .may_become("30s");
-  f.word("report", &Config::report, kReports,
-         {"the members reported as suspected to the protocols above: faulty members, or suspects too",
-          "qué miembros se notifican como sospechosos a los protocolos superiores: los caídos, o también "
-          "los que están bajo sospecha"});
-  f.word("send-error", &Config::send_error, kSendErrors,
-         {"a ping that cannot be sent because all outgoing links are cut: it counts against its target, or "
-          "is ignored",
-          "un ping que no puede enviarse porque todos los enlaces de salida están cortados: cuenta contra "
-          "su destino, o se ignora"});
-}
 
 void Swim::on_start(Ctx& ctx) {
   if (durable.has_lived) ++durable.incarnation;
@@ -89,13 +28,17 @@ void Swim::on_start(Ctx& ctx) {
   if (durable.has_lived) buffer_.add(self);
   durable.has_lived = true;
   arm_timers(ctx);
+  // The join. It tells a member that starts late whom the others have removed, perhaps itself.
+  if (ctx.config().like == Program::memberlist)
+    for (const NodeId peer : some_alive(ctx, kJoinAddresses, kNobody)) push_pull(ctx, peer);
 }
 
 void Swim::on_message(Ctx& ctx, NodeId from, const Ping& ping) {
   hear(ctx, ping.updates);
   // The sender may have missed a refutation that nobody passes on any more. Then only this ack corrects it.
   for (const Update& news : ping.updates)
-    if (news.member == self_ && news.state == State::faulty && reconnect_ != Duration{0})
+    if (news.member == self_ && news.state == State::faulty && reconnect_ != Duration{0} &&
+        ctx.config().like == Program::none)
       buffer_.add(known_[self_]);
   ctx.send(from, Ack{ctx.self(), ping.initiator, ping.sequence, news_for(ctx, from)});
 }
@@ -103,10 +46,18 @@ void Swim::on_message(Ctx& ctx, NodeId from, const Ping& ping) {
 void Swim::on_message(Ctx& ctx, NodeId from, const PingReq& request) {
   hear(ctx, request.updates);
   ctx.send(request.target, Ping{from, request.sequence, news_for(ctx, request.target)});
+  if (ctx.config().awareness_max_multiplier == 1) return;
+  helped_[from] = request.sequence;
+  ctx.arm(Timer::nack, ctx.config().timeout, from);
 }
 
 void Swim::on_message(Ctx& ctx, NodeId, const Ack& ack) {
   hear(ctx, ack.updates);
+  if (const auto helped = helped_.find(ack.initiator);
+      helped != helped_.end() && helped->second == ack.sequence) {
+    helped_.erase(helped);
+    ctx.disarm(Timer::nack, ack.initiator);
+  }
   if (ack.initiator != ctx.self())
     return ctx.send(ack.initiator,
                     Ack{ack.target, ack.initiator, ack.sequence, news_for(ctx, ack.initiator)});
@@ -115,7 +66,19 @@ void Swim::on_message(Ctx& ctx, NodeId, const Ack& ack) {
 
 void Swim::on_timer(Ctx& ctx, Timer timer, About subject) {
   switch (timer) {
-    case Timer::period: end_round(ctx); return begin_round(ctx);
+    case Timer::period:
+      if (!round_.acked && round_.further_periods > 0) {
+        --round_.further_periods;
+        return;
+      }
+      end_round(ctx);
+      return begin_round(ctx);
+    case Timer::gossip: return gossip(ctx, ctx.config().gossip_nodes);
+    case Timer::push_pull:
+      for (const NodeId peer : some_alive(ctx, 1, kNobody)) push_pull(ctx, peer);
+      return push_pull_later(ctx);
+    case Timer::nack: return send_nack(ctx, subject.node());
+    case Timer::tcp_timeout: return end_push_pull(ctx, subject.node());
     case Timer::timeout: return ask_others(ctx);
     case Timer::reconnect: return try_to_reconnect(ctx);
     case Timer::suspicion: break;
@@ -139,6 +102,14 @@ void Swim::arm_timers(Ctx& ctx) {
                                                             : draw_phase(ctx.random(), period_);
     ctx.arm_every(Timer::period, phase, period_, {});
   }
+  if (std::exchange(gossip_interval_, config.gossip_interval) != config.gossip_interval) {
+    if (gossip_interval_ == Duration{0}) ctx.disarm(Timer::gossip);
+    else ctx.arm_every(Timer::gossip, draw_phase(ctx.random(), gossip_interval_), gossip_interval_, {});
+  }
+  if (std::exchange(push_pull_interval_, config.push_pull_interval) != config.push_pull_interval) {
+    if (push_pull_interval_ == Duration{0}) ctx.disarm(Timer::push_pull);
+    else ctx.arm(Timer::push_pull, push_pull_interval_ + draw_phase(ctx.random(), push_pull_interval_));
+  }
   if (reconnect_ == config.reconnect) return;
   reconnect_ = config.reconnect;
   if (reconnect_ == Duration{0}) ctx.disarm(Timer::reconnect);
@@ -149,8 +120,11 @@ void Swim::end_round(Ctx& ctx) {
   if (round_.target == kNobody) return;
   ++rounds_;
   ctx.measure(kNoAck, round_.acked ? 0 : kWholeShare);
-  if (round_.acked) return;
+  end_tcp_ping(ctx);
+  if (round_.acked) return change_awareness(ctx, -1);
   ++failed_rounds_;
+  change_awareness(
+      ctx, round_.helpers.empty() ? 1 : std::max<std::int64_t>(std::ssize(round_.helpers) - round_.nacks, 0));
   for (const NodeId helper : round_.helpers) ctx.missing(helper, round_.asked);
   ctx.missing(round_.target, round_.begun);
   // Without helpers, the removal of the other members is part of the reason.
@@ -175,24 +149,36 @@ void Swim::begin_round(Ctx& ctx) {
       return;
     }
   }
-  ctx.send(round_.target, Ping{ctx.self(), round_.sequence, news_for(ctx, round_.target)});
+  round_.further_periods = awareness_;
+  Ping ping{ctx.self(), round_.sequence, news_for(ctx, round_.target)};
+  // memberlist tells a suspect of the suspicion in each ping, so that it can refute at once.
+  if (const Update known = known_[round_.target];
+      known.state == State::suspect && ctx.config().like == Program::memberlist)
+    ping.updates.push_back(known);
+  ctx.send(round_.target, ping);
   ctx.arm(Timer::timeout, ctx.config().timeout);
 }
 
 void Swim::ask_others(Ctx& ctx) {
   if (round_.acked || round_.target == kNobody) return;
-  round_.helpers = order_.some(ctx.random(), ctx.config().indirect, round_.target);
+  round_.helpers = ctx.config().like == Program::memberlist
+                       ? some_alive(ctx, ctx.config().indirect, round_.target)
+                       : order_.some(ctx.random(), ctx.config().indirect, round_.target);
+  if (ctx.config().tcp_pings) ping_by_tcp(ctx);
   round_.asked = ctx.now();
   for (const NodeId helper : round_.helpers)
     ctx.send(helper, PingReq{round_.target, round_.sequence, news_for(ctx, helper)});
 }
 
-/// Pings outside of the rounds: whoever is alive hears that it was declared faulty, and refutes with its ack.
+/// The paper's protocol pings a removed member, which then refutes with its ack. Serf exchanges whole lists
+/// with it. Serf skips attempts, so that the cluster makes about one for each removed member and interval.
 void Swim::try_to_reconnect(Ctx& ctx) {
-  const NodeSet faulty = members_in(State::faulty);
+  NodeSet faulty = members_in(State::faulty);
+  std::erase_if(faulty, [&](NodeId member) { return known_[member].is_farewell(); });
   if (faulty.empty()) return;
   const NodeId one = faulty[static_cast<std::size_t>(ctx.random().below(faulty.size()))];
-  ctx.send(one, Ping{ctx.self(), 0, news_for(ctx, one)});
+  if (ctx.config().like == Program::none) ctx.send(one, Ping{ctx.self(), 0, news_for(ctx, one)});
+  else if (ctx.random().below(order_.size() + 1) < faulty.size()) push_pull(ctx, one);
 }
 
 }  // namespace netsplit::swim

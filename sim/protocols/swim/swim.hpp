@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <string_view>
 #include <vector>
 
@@ -66,8 +67,12 @@ enum class SendError : std::uint8_t {
   ignored,  ///< the round counts for nothing
 };
 
+/// The real program whose defaults and fixed rules apply.
+enum class Program : std::uint8_t { none, memberlist };
+
 struct Swim : FailureDetector {
   static constexpr std::string_view name = "swim";
+  static constexpr std::string_view real_programs = "Serf, Consul";
   static constexpr std::string_view synonyms = "memberlist, Serf";
   static constexpr Text about{
       "membership and failure detector: one ping per period, indirect pings, updates by gossip",
@@ -102,6 +107,17 @@ struct Swim : FailureDetector {
     Duration reconnect{0};
     Report report = Report::faulty;
     SendError send_error = SendError::counts;
+    Program like = Program::none;
+    /// Only for a `suspicion_timeout` of 0. Two less is the number of confirmations that shorten a suspicion.
+    std::uint32_t suspicion_mult = 4;
+    std::uint32_t suspicion_max_timeout_mult = 1;
+    std::uint32_t awareness_max_multiplier = 1;
+    Duration gossip_interval{0};
+    std::uint32_t gossip_nodes = 3;
+    Duration gossip_to_the_dead_time = std::chrono::seconds{30};
+    Duration push_pull_interval{0};
+    bool tcp_pings = false;
+    bool announces_leave = false;
     static void fields(Fields<Config>& f);
   };
 
@@ -122,13 +138,28 @@ struct Swim : FailureDetector {
        Unit::proportion,
        {"share of the rounds that ended without an ack", "parte de las rondas que acabaron sin respuesta"},
        "rondas sin respuesta"}};
-  enum class Timer : std::uint8_t { period, timeout, suspicion, reconnect };
-  static constexpr std::string_view timer_names[] = {"period", "timeout", "suspicion", "reconnect"};
+  enum class Timer : std::uint8_t {
+    period,
+    timeout,
+    suspicion,
+    reconnect,
+    gossip,
+    push_pull,
+    nack,
+    tcp_timeout
+  };
+  static constexpr std::string_view timer_names[] = {"period", "timeout",   "suspicion", "reconnect",
+                                                     "gossip", "push-pull", "nack",      "tcp-timeout"};
 
   void on_start(Context<Swim>& ctx);
   void on_message(Context<Swim>& ctx, NodeId from, const Ping& ping);
   void on_message(Context<Swim>& ctx, NodeId from, const PingReq& request);
   void on_message(Context<Swim>& ctx, NodeId from, const Ack& ack);
+  void on_message(Context<Swim>& ctx, NodeId from, const Nack& nack);
+  void on_message(Context<Swim>& ctx, NodeId from, const Gossip& gossip);
+  void on_message(Context<Swim>& ctx, NodeId from, const TcpPing& ping);
+  void on_message(Context<Swim>& ctx, NodeId from, const PushPull& list);
+  void on_leave(Context<Swim>& ctx);
   void on_timer(Context<Swim>& ctx, Timer timer, About subject);
   void on_configured(Context<Swim>& ctx);
 
@@ -154,6 +185,19 @@ struct Swim : FailureDetector {
     std::vector<NodeId> helpers{};
     LocalTime asked{};
     bool acked = false;
+    std::uint32_t nacks = 0;
+    /// The periods that it may last beyond the present one, while it has no ack.
+    std::uint32_t further_periods = 0;
+    bool has_tcp_ping = false;
+  };
+  /// A suspicion that other members can shorten by confirming it.
+  struct Suspicion {
+    LocalTime began{};
+    Duration shortest{0};
+    /// So many confirmations reduce it to `shortest`.
+    std::uint32_t wanted = 0;
+    /// The first accuser and those that have confirmed it. At most `wanted` + 1.
+    NodeSet accusers;
   };
 
   // A round: swim.cpp.
@@ -174,6 +218,31 @@ struct Swim : FailureDetector {
   /// The news for a message to that node; what it must know of itself comes first.
   std::vector<Update> news_for(Ctx& ctx, NodeId to);
   NodeSet members_in(State state) const;
+  /// Whether the news replaces the last word on its member.
+  bool is_newer(const Ctx& ctx, const Update& news, const Update& known) const;
+  /// Counts the members on the list, itself, and the removed ones that it has not forgotten.
+  std::size_t known_members(const Ctx& ctx) const;
+
+  // Suspicions and periods that adapt: lifeguard.cpp.
+  void begin_suspicion(Ctx& ctx, const Update& news);
+  /// Returns whether the news came from a new accuser, and has shortened the suspicion.
+  bool confirm(Ctx& ctx, const Update& news);
+  void change_awareness(const Ctx& ctx, std::int64_t by);
+  void send_nack(Ctx& ctx, NodeId initiator);
+
+  // Gossip, and the uses of TCP: memberlist.cpp.
+  /// Sends waiting updates to at most so many random members.
+  void gossip(Ctx& ctx, std::size_t members);
+  /// With Program::memberlist, a member forgets those that it removed before `gossip_to_the_dead_time`.
+  bool is_forgotten(const Ctx& ctx, NodeId member) const;
+  void push_pull_later(Ctx& ctx) const;
+  void push_pull(Ctx& ctx, NodeId peer);
+  void end_push_pull(Ctx& ctx, NodeId peer);
+  PushPull whole_list(const Ctx& ctx) const;
+  void ping_by_tcp(Ctx& ctx);
+  void end_tcp_ping(Ctx& ctx);
+  /// Draws at most `count` members that are alive and not suspected, without `but`.
+  std::vector<NodeId> some_alive(Ctx& ctx, std::size_t count, NodeId but) const;
 
   NodeId self_ = kNobody;
   /// The last word on each peer, this node among them.
@@ -193,6 +262,19 @@ struct Swim : FailureDetector {
   /// The periods of the timers.
   Duration period_{0};
   Duration reconnect_{0};
+  Duration gossip_interval_{0}, push_pull_interval_{0};
+
+  /// Only suspects have an entry, and only if confirmations can shorten their suspicion.
+  std::map<NodeId, Suspicion> suspicions_;
+  /// When each faulty member was removed.
+  std::map<NodeId, LocalTime> removed_;
+  /// By initiator: the sequence of the ping-req whose ack is missing.
+  std::map<NodeId, std::uint64_t> helped_;
+  /// The peers whose list it waits for.
+  NodeSet pulling_;
+  /// The member's doubt of its own health, below `awareness_max_multiplier`. A round without an ack lasts one
+  /// period more for each point.
+  std::uint32_t awareness_ = 0;
 };
 
 }  // namespace netsplit::swim
