@@ -56,7 +56,12 @@ constexpr std::pair<Release, std::string_view> kAddedNames[] = {
      "register-client.calm-interval, shard-controller, sharding.stopping"},
     {Release::current,
      "membership.quarantines-at-shutdown, patroni.check-timeline, patroni.failsafe-allowed, primary-replica.connect-timeout, "
-     "register-client.skips-stale-hints, sentinel.parallel-syncs"},
+     "register-client.skips-stale-hints, sentinel.parallel-syncs, "
+     "deployment.monitor-phase, deployment.like, deployment.evicts-by-zone, deployment.scales-in-one-step, deployment.ready-is-progress, "
+     "load-balancer.like, load-balancer.retry-on, load-balancer.redispatch, load-balancer.connect-timeout, "
+     "load-balancer.keep-alive, pod.status-phase, raft.term-restarts-timer, service.retry-budget, swim.like, "
+     "swim.suspicion-mult, swim.suspicion-max-timeout-mult, swim.awareness-max-multiplier, swim.gossip-interval, "
+     "swim.gossip-nodes, swim.gossip-to-the-dead-time, swim.push-pull-interval, swim.tcp-pings, swim.announces-leave"},
 };
 
 constexpr std::string_view kMarksAfterStorms =
@@ -67,7 +72,8 @@ constexpr std::string_view kMarksAfterStorms =
     "order-repeated, retry-budget-spent, retry-overload, retry-overload-ends, rollout-waits, "
     "scale-up-waits, sighting-ignored, stale-endpoint, unchecked-target, vote-ignored, "
     "yields-to-failsafe, "
-    "cpu-below-target, dependency-still-skipped, learner-waits, restart-unsuspected, write-outdated";
+    "cpu-below-target, dependency-still-skipped, learner-waits, restart-unsuspected, write-outdated, "
+    "not-retried";
 
 std::vector<std::string> names_in(const Scenario& scenario) {
   std::vector<std::string> names;

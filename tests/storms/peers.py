@@ -56,6 +56,12 @@ def swim(rng: random.Random) -> System:
     )
 
 
+def memberlist(rng: random.Random) -> System:
+    system = swim(rng)
+    system.nodes["member"]["stack"] = [{"swim": {"like": "memberlist", "reconnect": "10s"}}]
+    return system
+
+
 def beam(rng: random.Random) -> System:
     names = list("abcd")
     settings = pick(rng, net_ticktime=["8s", "20s", "60s"], prevent_overlapping_partitions=[True, True, False])
@@ -127,4 +133,4 @@ def broadcast(rng: random.Random) -> System:
     )
 
 
-FAMILIES = [tsae, gossip, swim, beam, epmd, detectors, status_news, broadcast]
+FAMILIES = [tsae, gossip, swim, memberlist, beam, epmd, detectors, status_news, broadcast]

@@ -96,6 +96,15 @@ def web(rng: random.Random) -> System:
     )
 
 
+def real_balancers(rng: random.Random) -> System:
+    system = web(rng)
+    haproxy = {"like": "haproxy", **pick(rng, health=["checks", {"checks": {"kind": "deep"}}], redispatch=[True, False])}
+    nginx = {"like": "nginx", **pick(rng, retry_on=["no-answer", "any-failure"], keep_alive=[True, False])}
+    timeouts = {"timeout": "2s", **pick(rng, connect_timeout=["0s", "500ms"])}
+    system.nodes["lb"]["stack"] = [{"load-balancer": {"targets": "app", **timeouts, **rng.choice([haproxy, nginx])}}]
+    return system
+
+
 def services(rng: random.Random) -> System:
     steps = ["begin", {"read": {"table": "stock", "for-update": True}}, {"write": {"table": "stock", "add": -1}}, "commit"]
     service = {
@@ -256,4 +265,4 @@ def shop(rng: random.Random) -> System:
     )
 
 
-FAMILIES = [actors, web, services, rollout, autoscaler, read_replicas, sessions, directory, orders, shop]
+FAMILIES = [actors, web, real_balancers, services, rollout, autoscaler, read_replicas, sessions, directory, orders, shop]

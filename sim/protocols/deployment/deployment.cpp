@@ -1,7 +1,6 @@
 #include "sim/protocols/deployment/deployment.hpp"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 namespace netsplit::k8s {
@@ -12,23 +11,17 @@ namespace {
 
 // Source: Kubernetes, "Nodes", and pkg/controller/nodelifecycle/node_lifecycle_controller.go.
 constexpr Duration kNodeMonitorPeriod = std::chrono::seconds{5};
-constexpr Duration kTaintInterval = std::chrono::seconds{10}, kSlowTaintInterval = std::chrono::seconds{100};
-constexpr std::size_t kUnhealthyZonePercent = 55, kLargeClusterHosts = 50;
 
 }  // namespace
 
 void Controller::on_start(Ctx& ctx) {
   const Peers all = ctx.peers<Kubelet>();
   published_.all = ctx.config().pods.empty() ? NodeSet(all.begin(), all.end()) : ctx.config().pods;
-  std::map<std::string_view, std::size_t> named_hosts;
-  for (const NodeId node : published_.all) {
-    const std::string_view name_of_host = ctx.host_of(node);
-    const std::size_t host =
-        name_of_host.empty() ? hosts_ : named_hosts.try_emplace(name_of_host, hosts_).first->second;
-    hosts_ = std::max(hosts_, host + 1);
-    places_[node] = {host, ctx.now()};
-  }
-  ctx.arm_every(Timer::monitor, kNodeMonitorPeriod);
+  list_hosts(ctx);
+  Stream of_host = ctx.stream_of_host();
+  const bool has_phase = ctx.config().monitor_phase == PeriodPhase::random;
+  ctx.arm_every(Timer::monitor, has_phase ? draw_phase(of_host, kNodeMonitorPeriod) : kNodeMonitorPeriod,
+                kNodeMonitorPeriod, {});
   const bool is_first = durable.wanted.id == 0;
   durable.wanted.runs_already = is_first;
   on_configured(ctx);
@@ -81,7 +74,7 @@ void Controller::on_message(Ctx& ctx, NodeId from, const NodeStatus& status) {
   if (place == places_.end() || (place->second.status && status.sent < place->second.status->sent)) return;
   const bool was_known = place->second.status.has_value();
   bool has_changed = !was_known || !place->second.accepts_pods();
-  place->second = {place->second.host, ctx.now(), status};
+  place->second = {place->second.host, place->second.zone, ctx.now(), status};
   const Assignment& assigned = durable.assigned[from];
   if (status.generation < assigned.generation) ctx.send(from, assigned);
 
@@ -151,7 +144,9 @@ void Controller::create_pod(Ctx& ctx, std::uint32_t ordinal) {
 }
 
 void Controller::delete_pod(Ctx& ctx, PodRecord& pod) {
-  if (!std::exchange(pod.is_terminating, true) && pod.node != kNobody) assign(ctx, pod.node, {});
+  if (std::exchange(pod.is_terminating, true)) return;
+  pod.deleted = ctx.now();
+  if (pod.node != kNobody) assign(ctx, pod.node, {});
 }
 
 /// The first pods take the first nodes, and those of a StatefulSet their own. Others take a random free one.
@@ -197,73 +192,6 @@ Controller::PodRecord* Controller::pod_on(NodeId node) {
   const auto found = std::find_if(durable.pods.begin(), durable.pods.end(),
                                   [&](const PodRecord& pod) { return pod.node == node; });
   return found == durable.pods.end() ? nullptr : &*found;
-}
-
-void Controller::monitor_hosts(Ctx& ctx) {
-  for (auto& [node, place] : places_) {
-    if (place.lost_since || ctx.now() - place.heard < ctx.config().node_monitor_grace_period) continue;
-    place.lost_since = ctx.now();
-    PodRecord* const pod = pod_on(node);
-    if (pod == nullptr) continue;
-    pod->ready_since.reset();
-    ctx.missing(node, place.heard);
-    ctx.mark(HostLost{node});
-  }
-}
-
-/// Taints at most one host. All hosts count as one zone.
-void Controller::taint_hosts(Ctx& ctx) {
-  std::set<std::size_t> lost;
-  for (const auto& [node, place] : places_)
-    if (place.lost_since && place.status && !place.status->leaves) lost.insert(place.host);
-  const bool is_disrupted = lost.size() > 2 && lost.size() * 100 >= kUnhealthyZonePercent * hosts_;
-  const bool stops =
-      !lost.empty() && (lost.size() == hosts_ || (is_disrupted && hosts_ <= kLargeClusterHosts));
-  if (!std::exchange(has_stopped_evictions_, stops) && stops)
-    ctx.mark(EvictionsStop{static_cast<std::uint32_t>(lost.size()), static_cast<std::uint32_t>(hosts_)});
-  if (lost.size() == hosts_) {
-    for (auto& [node, place] : places_) place.tainted_since.reset();
-    return;
-  }
-  if (ctx.now() < next_taint_ || stops) return;
-  std::optional<std::size_t> host;
-  for (auto& [node, place] : places_) {
-    const bool is_in_cluster = lost.contains(place.host) || pod_on(node) != nullptr;
-    if (!place.lost_since || place.tainted_since || !is_in_cluster || host.value_or(place.host) != place.host)
-      continue;
-    host = place.host;
-    place.tainted_since = ctx.now();
-    next_taint_ = ctx.now() + (is_disrupted ? kSlowTaintInterval : kTaintInterval);
-  }
-}
-
-void Controller::evict(Ctx& ctx) {
-  for (PodRecord& pod : durable.pods) {
-    const auto found = places_.find(pod.node);
-    if (pod.is_terminating || found == places_.end()) continue;
-    const Place& place = found->second;
-    if (!place.tainted_since || ctx.now() - *place.tainted_since < ctx.config().toleration) continue;
-    ctx.missing(pod.node, place.heard);
-    ctx.mark(Evicted{pod.node});
-    delete_pod(ctx, pod);
-    if (std::holds_alternative<StatefulSet>(ctx.config().strategy)) ctx.mark(ReplacementWaits{pod.node});
-  }
-}
-
-void Controller::mark_waits(Ctx& ctx) {
-  for (const PodRecord& pod : durable.pods) {
-    const auto found = places_.find(pod.node);
-    if (pod.is_terminating || found == places_.end()) continue;
-    Place& place = found->second;
-    if (place.tainted_since && !std::exchange(place.is_marked_waiting, true)) {
-      ctx.missing(pod.node, place.heard);
-      ctx.mark(EvictionWaits{pod.node, ctx.config().toleration});
-    }
-    // A pod in its usual start-up holds up a rollout too, but needs no mark.
-    const bool is_stuck = is_fresh(pod) && !pod.ready_since && (pod.spec.never_starts || pod.restarts > 0);
-    if (is_stuck && durable.rollout && !std::exchange(durable.rollout->is_marked_waiting, true))
-      ctx.mark(RolloutWaits{pod.node}, {.says = {}, .causes = {durable.rollout->cause}});
-  }
 }
 
 NodeSet Controller::active_pods() const {

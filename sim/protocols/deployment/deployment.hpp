@@ -17,6 +17,7 @@ namespace netsplit::k8s {
 
 struct Controller : Scalable {
   static constexpr std::string_view name = "deployment";
+  static constexpr std::string_view real_programs = "Kubernetes";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms =
       "rolling update, deploy, StatefulSet, ReplicaSet, API server, control plane, despliegue";
@@ -41,17 +42,25 @@ struct Controller : Scalable {
     std::optional<LocalTime> ready_since{};
     std::uint32_t restarts = 0, deletion_cost = 0;
     bool is_running = false, is_terminating = false;
+    /// Requires is_terminating.
+    LocalTime deleted{};
   };
   struct ReplicaSet {
     std::uint32_t version = 1;
     /// The pods that it keeps while another version is wanted.
     std::uint32_t size = 0;
   };
+  /// Counts the pods that are not terminating. "Fresh" pods have the wanted version.
+  struct Census {
+    std::uint32_t old = 0, fresh = 0, ready = 0, old_available = 0, fresh_available = 0;
+  };
   struct RolloutState {
     LocalTime began{};
     std::uint32_t fewest_ready = 0, most_updated = 0;
     EventId cause = kNoEvent;
     bool is_marked_waiting = false;
+    /// The pods after the last change.
+    Census last{};
   };
   /// The content of etcd.
   struct Durable {
@@ -114,31 +123,41 @@ struct Controller : Scalable {
   struct Place {
     /// Nodes on the same host have the same number.
     std::size_t host = 0;
+    /// A position in zones_. It is the same for all nodes of a host.
+    std::size_t zone = 0;
     LocalTime heard{};
     std::optional<NodeStatus> status{};
     std::optional<LocalTime> lost_since{}, tainted_since{};
     bool is_marked_waiting = false;
     bool accepts_pods() const { return !lost_since && !(status && status->leaves); }
   };
-  /// Counts the pods that are not terminating. "Fresh" pods have the wanted version.
-  struct Census {
-    std::uint32_t old = 0, fresh = 0, ready = 0, old_available = 0, fresh_available = 0;
+  /// The hosts of one zone share a limit on taints.
+  struct Zone {
+    std::size_t hosts = 0;
+    LocalTime next_taint{};
+    bool has_stopped = false;
   };
 
-  // deployment.cpp: the API server, the scheduler, and the health of hosts
+  // deployment.cpp: the API server and the scheduler
   void reconcile(Ctx& ctx);
   void create_pod(Ctx& ctx, std::uint32_t ordinal = 0);
   void delete_pod(Ctx& ctx, PodRecord& pod);
   void schedule(Ctx& ctx);
   void assign(Ctx& ctx, NodeId node, const PodSpec& spec);
   PodRecord* pod_on(NodeId node);
+  NodeSet ready_pods() const;
+  void send_endpoints(Ctx& ctx) const;
+
+  // hosts.cpp: the health of hosts, and evictions
+  void list_hosts(const Ctx& ctx);
   void monitor_hosts(Ctx& ctx);
   void taint_hosts(Ctx& ctx);
+  /// Taints at most one host. `lost` are the silent hosts of that zone. Requires a healthy host in the
+  /// cluster.
+  void taint_in_zone(Ctx& ctx, std::size_t position, const std::set<std::size_t>& lost);
   void evict(Ctx& ctx);
   /// Marks the pods that an eviction or a rollout waits for.
   void mark_waits(Ctx& ctx);
-  NodeSet ready_pods() const;
-  void send_endpoints(Ctx& ctx) const;
 
   // strategies.cpp: which pods to create and to delete
   bool is_fresh(const PodRecord& pod) const { return pod.spec.version == durable.wanted.version; }
@@ -146,6 +165,11 @@ struct Controller : Scalable {
   Census census(const Ctx& ctx) const;
   /// During a rolling update, the old and the new pods change in proportion.
   void scale(Ctx& ctx, std::uint32_t replicas);
+  /// The most pods that a rolling update allows before and after a scale.
+  struct Totals {
+    std::int64_t before = 0, after = 0;
+  };
+  void share_out(Ctx& ctx, Totals most);
   void apply(Ctx& ctx, const RollingUpdate& update);
   void apply(Ctx& ctx, const Recreate&);
   void apply(Ctx& ctx, const StatefulSet& set);
@@ -162,9 +186,9 @@ struct Controller : Scalable {
 
   std::map<NodeId, Place> places_;
   std::size_t hosts_ = 0;
-  LocalTime next_taint_{};
+  std::vector<Zone> zones_;
   Endpoints published_;
-  bool is_publishing_ = false, has_pending_ = false, has_stopped_evictions_ = false;
+  bool is_publishing_ = false, has_pending_ = false;
 };
 
 }  // namespace netsplit::k8s

@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "sim/protocols/services/kubernetes.hpp"
+#include "sim/protocols/services/period_phase.hpp"
 
 namespace netsplit::k8s {
 
@@ -37,6 +38,9 @@ struct StatefulSet {
   static void fields(Fields<StatefulSet>& f);
 };
 
+/// The release of Kubernetes whose rules apply.
+enum class Rules : std::uint8_t { since_1_34, until_1_33 };
+
 struct ControllerSettings {
   std::uint32_t replicas = 1;
   NodeSet pods;
@@ -48,6 +52,10 @@ struct ControllerSettings {
   /// An assumption: minSyncPeriod of kube-proxy.
   Duration endpoints_lag = std::chrono::seconds{1};
   bool new_addresses = false;
+  Rules like = Rules::since_1_34;
+  PeriodPhase monitor_phase = PeriodPhase::random;
+  /// Kubernetes has no such settings. With false, each gives the results of netsplit 0.4.0.
+  bool evicts_by_zone = true, scales_in_one_step = true, ready_is_progress = true;
   static void fields(Fields<ControllerSettings>& f);
 };
 
@@ -87,8 +95,8 @@ struct RolloutStalls {
   static constexpr std::string_view name = "rollout-stalls";
   static constexpr std::string_view spanish = "despliegue parado";
   static constexpr Text says{"{node} reports a stalled rollout", "{node} informa de un despliegue atascado"};
-  static constexpr Text because{"no new pod became available within progress-deadline",
-                                "ningún pod nuevo llegó a estar disponible dentro de progress-deadline"};
+  static constexpr Text because{"it made no progress within progress-deadline",
+                                "no ha avanzado dentro de progress-deadline"};
 };
 
 struct PodDeleted {
@@ -164,7 +172,7 @@ struct EvictionWaits {
   }
 };
 
-/// Mark: so many hosts are lost that none is tainted.
+/// Mark: so many hosts of a zone, or of the cluster, are lost that none of them is tainted.
 struct EvictionsStop {
   static constexpr std::string_view name = "evictions-stop";
   static constexpr std::string_view spanish = "no desaloja";

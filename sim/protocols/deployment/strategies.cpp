@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <functional>
 #include <tuple>
 #include <utility>
 
@@ -26,19 +27,46 @@ Controller::Census Controller::census(const Ctx& ctx) const {
   return count;
 }
 
-/// Source: scale() in deployment/sync.go. The new pods take the rest of the change, in apply().
 void Controller::scale(Ctx& ctx, std::uint32_t replicas) {
   const std::uint32_t before = std::exchange(durable.replicas, replicas);
   const auto* const update = std::get_if<RollingUpdate>(&ctx.config().strategy);
   const Census now = census(ctx);
   if (update == nullptr || before == 0 || now.old == 0 || now.fresh == 0) return;
   const std::uint32_t most_before = before + update->surge(before), most = replicas + update->surge(replicas);
+  if (ctx.config().scales_in_one_step) return share_out(ctx, {most_before, replicas == 0 ? 0 : most});
+  // The new pods take the rest of the change, in apply().
   for (ReplicaSet& set : durable.replica_sets)
     if (set.version != durable.wanted.version)
       resize(ctx, set, (set.size * most + most_before / 2) / most_before);
   const std::uint32_t old = census(ctx).old;
   for (std::uint32_t count = now.fresh; count > 0 && old + count > most; --count)
     retire(ctx, first_to_go(ctx, durable.wanted.version));
+}
+
+/// Source: scale() in deployment/sync.go. The largest ReplicaSet gets its share first, and then the rounding.
+/// Among equal ones, the newer is first in growing, and the older in shrinking.
+void Controller::share_out(Ctx& ctx, Totals most) {
+  ReplicaSet fresh{durable.wanted.version};
+  std::vector<ReplicaSet*> sets;
+  for (ReplicaSet& set : durable.replica_sets) sets.push_back(set.version == fresh.version ? &fresh : &set);
+  if (std::ranges::count(sets, &fresh) == 0) sets.push_back(&fresh);
+  fresh.size = pods_of(fresh.version);
+  std::erase_if(sets, [](const ReplicaSet* set) { return set->size == 0; });
+  std::int64_t left = most.after;
+  for (const ReplicaSet* set : sets) left -= set->size;
+  const bool grows = left > 0;
+  if (grows) std::ranges::reverse(sets);
+  std::ranges::stable_sort(sets, std::greater{}, &ReplicaSet::size);
+  std::vector<std::int64_t> sizes;
+  for (const ReplicaSet* set : sets) {
+    const std::int64_t share = (2 * most.after * set->size + most.before) / (2 * most.before) - set->size;
+    const std::int64_t bounded = grows ? std::min(share, left) : std::max(share, left),
+                       change = left == 0 ? 0 : bounded;
+    sizes.push_back(set->size + change);
+    left -= change;
+  }
+  sizes.front() = std::max<std::int64_t>(sizes.front() + left, 0);
+  for (std::size_t i = 0; i < sets.size(); ++i) resize(ctx, *sets[i], static_cast<std::uint32_t>(sizes[i]));
 }
 
 std::uint32_t Controller::pods_of(std::uint32_t version) const {
@@ -118,7 +146,11 @@ void Controller::apply(Ctx& ctx, const StatefulSet& set) {
   for (auto pod = all.rbegin(); pod != all.rend(); ++pod) {
     const bool is_surplus = pod->ordinal >= durable.replicas;
     if (is_surplus || !is_fresh(*pod)) retire(ctx, *pod);
-    if (!is_available(ctx, *pod) && (is_ordered || !is_surplus)) return;
+    // Before 1.34, updateStatefulSet waited for isHealthy, which ignores minReadySeconds.
+    const bool is_done = ctx.config().like == Rules::until_1_33 && !is_ordered
+                             ? !pod->is_terminating && pod->ready_since
+                             : is_available(ctx, *pod);
+    if (!is_done && (is_ordered || !is_surplus)) return;
   }
 }
 
@@ -127,7 +159,10 @@ Controller::PodRecord& Controller::first_to_go(const Ctx& ctx, std::uint32_t ver
   const auto host_of = [&](const PodRecord& pod) {
     return places_.contains(pod.node) ? places_.at(pod.node).host : hosts_;
   };
-  for (const PodRecord& pod : durable.pods) on_host[host_of(pod)] += pod.is_terminating ? 0 : 1;
+  // getPodsToDelete ranks the pods once, so those that this step has deleted still count.
+  for (const PodRecord& pod : durable.pods)
+    if (!pod.is_terminating || (ctx.config().scales_in_one_step && pod.deleted == ctx.now()))
+      ++on_host[host_of(pod)];
   const auto rank = [&](const PodRecord& pod) {
     // Since Kubernetes 1.22, ages compare by their logarithm, and the random uid decides within a class.
     const auto age = static_cast<std::uint64_t>((ctx.now() - pod.ready_since.value_or(pod.created)).count());
@@ -156,10 +191,13 @@ void Controller::follow_rollout(Ctx& ctx) {
   RolloutState& rollout = *durable.rollout;
   const Census now = census(ctx);
   rollout.fewest_ready = std::min(rollout.fewest_ready, now.ready);
-  if (now.fresh_available > rollout.most_updated) {
-    rollout.most_updated = now.fresh_available;
+  // Source: DeploymentProgressing in deployment/util/deployment_util.go.
+  const Census last = std::exchange(rollout.last, now);
+  const bool has_moved = now.fresh > last.fresh || now.old < last.old || now.ready > last.ready ||
+                         now.old_available + now.fresh_available > last.old_available + last.fresh_available;
+  if (now.fresh_available > rollout.most_updated || (has_moved && ctx.config().ready_is_progress))
     ctx.arm(Timer::deadline, ctx.config().progress_deadline);
-  }
+  rollout.most_updated = std::max(rollout.most_updated, now.fresh_available);
   if (now.old > 0 || now.fresh_available < durable.replicas) return;
   const Duration took = ctx.now() - rollout.began;
   ctx.disarm(Timer::deadline);

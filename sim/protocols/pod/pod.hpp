@@ -10,6 +10,7 @@
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/pod/probes.hpp"
 #include "sim/protocols/services/kubernetes.hpp"
+#include "sim/protocols/services/period_phase.hpp"
 #include "sim/protocols/services/pods.hpp"
 
 namespace netsplit {
@@ -90,6 +91,7 @@ struct ContainerEnded {
 
 struct Pod : Container, k8s::OwnPod {
   static constexpr std::string_view name = "pod";
+  static constexpr std::string_view real_programs = "Kubernetes";
   static constexpr std::string_view synonyms = "Kubernetes, k8s, container, kubelet";
   static constexpr Text about{
       "Kubernetes pod: starts, probes and restarts the protocols above it",
@@ -109,6 +111,7 @@ struct Pod : Container, k8s::OwnPod {
     ProbeSettings startup_probe;
     Law image_pull = Constant{Duration{0}};
     Duration pre_stop{0};
+    PeriodPhase status_phase = PeriodPhase::random;
     static void fields(Fields<Config>& f);
   };
   struct Durable {

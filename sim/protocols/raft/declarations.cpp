@@ -160,7 +160,8 @@ void Raft::Config::fields(Fields<Config>& f) {
       .may_become("index");
   f("sync", &Config::sync, {"time of one write to disk", "duración de una escritura en disco"})
       .at_most(kLongest)
-      .synonyms("fsync, disk");
+      .synonyms("fsync, disk")
+      .assumed();
   f.word(
       "transport", &Config::transport, kTransports,
       {"tcp: a lost packet delays messages; datagrams: messages can be lost and reordered",
@@ -196,6 +197,9 @@ void Raft::Config::fields(Fields<Config>& f) {
   f("few-heartbeats", &Config::has_few_heartbeats,
     {"a faster simulation with two heartbeats in each election-timeout. etcd has no such setting",
      "una simulación más rápida, con dos latidos por cada election-timeout. etcd no tiene este ajuste"});
+  f("term-restarts-timer", &Config::term_restarts_timer,
+    {"each newer term restarts the election timer, as in etcd; otherwise only a vote or a leader does, as in the paper",
+     "cada mandato nuevo reinicia el plazo de elección, como en etcd; si no, solo lo reinician un voto o un líder, como en el artículo"});
 }
 
 std::vector<UserText> Raft::refuse(const Config& config, const Surroundings& around) {

@@ -23,6 +23,7 @@ struct Synced {
 
 struct Raft final : consensus::Service {
   static constexpr std::string_view name = "raft";
+  static constexpr std::string_view real_programs = "etcd";
   static constexpr Appearance appearance{NodeRole::member, "state", {"leader", "líder"}};
   static constexpr std::string_view synonyms =
       "etcd, consensus, leader election, Consul, KRaft, consenso, elección de líder";
@@ -56,6 +57,7 @@ struct Raft final : consensus::Service {
     std::uint32_t batch = 64, snapshot_count = 10'000, kept_entries = 5'000;
     Bug bug = Bug::none;
     bool has_few_heartbeats = false;
+    bool term_restarts_timer = true;
 
     /// The time between two heartbeats, and between two looks at the clock.
     Duration tick() const {
@@ -65,7 +67,10 @@ struct Raft final : consensus::Service {
       return std::max(election_timeout,
                       longest_timeout > Duration{0} ? longest_timeout : 2 * election_timeout - heartbeat);
     }
-    Rules rules() const { return {tick(), election_timeout, has_pre_vote, checks_quorum, reads, batch, bug}; }
+    Rules rules() const {
+      return {tick(), election_timeout,   has_pre_vote, checks_quorum, reads, batch, bug,
+              true,   term_restarts_timer};
+    }
     static void fields(Fields<Config>& f);
   };
 

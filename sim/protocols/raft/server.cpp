@@ -62,7 +62,7 @@ void Server::answer_old_term(Host& host, NodeId from, const Message& message) co
     host.send(from, Vote{.term = state_.term, .is_pre_vote = true});
 }
 
-/// 5.2: a newer term alone does not restart a running election timer.
+/// A server that learns of no leader keeps its election timer. receive() restarts it for a newer term.
 void Server::follow(Host& host, NodeId leader) {
   if (leader != kNobody || is_leader()) {
     heard_leader_ = host.now();

@@ -37,6 +37,8 @@ struct Rules {
   Bug bug = Bug::none;
   /// The leader ends a joint configuration as soon as it is committed. etcd: AutoLeave.
   bool leaves_joint = true;
+  /// Each newer term restarts the election timer, also if the server refuses its vote. etcd: becomeFollower.
+  bool term_restarts_timer = true;
 };
 
 /// The server's only way to act.
@@ -153,9 +155,12 @@ class Server {
   void time_out(Host& host);
   template <class M>
   void receive(Host& host, NodeId from, const M& message) {
+    const Term known = state_.term;
     if constexpr (requires { message.term; })
-      if (message.term != state_.term && !accepts_term(host, from, message, message.term)) return;
+      if (message.term != known && !accepts_term(host, from, message, message.term)) return;
     handle(host, from, message);
+    if (state_.term != known && rules_.term_restarts_timer && election_began_ != host.now())
+      restart_election_timer(host);
   }
   /// Appends the command, or sends it to the leader. False if there is no leader, or during a transfer.
   bool propose(Host& host, const consensus::Command& command);
