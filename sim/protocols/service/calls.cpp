@@ -53,6 +53,8 @@ void Service::start_call(Ctx& ctx, const OpenCall& call) {
   open.id = number;
   // Parallel calls do not follow from each other.
   const auto scope = ctx.resume(number);
+  if (const auto* budget = std::get_if<resilience::BudgetSettings>(&ctx.config().retry_budget))
+    dependencies_[step_of(call).to[call.first]].budget.earn(*budget);
   Entry entry = Entry::entered;
   if (const auto* limits = std::get_if<resilience::BulkheadSettings>(&ctx.config().bulkhead)) {
     Dependency& dependency = dependencies_[step_of(call).to[call.first]];
@@ -131,7 +133,9 @@ void Service::end_attempt(Ctx& ctx, std::uint64_t number, serving::Result result
   const auto wait = result == serving::Result::ok || retry == nullptr
                         ? std::nullopt
                         : retry->next(call.attempts, ctx.random());
-  if (!wait) return end_call(ctx, number, result);
+  const auto* budget = std::get_if<resilience::BudgetSettings>(&ctx.config().retry_budget);
+  if (!wait || (budget != nullptr && !dependencies_[step_of(call).to[call.first]].budget.spend(ctx, *budget)))
+    return end_call(ctx, number, result);
   ++retried_;
   ctx.arm(Timer::retry, *wait, About{number});
 }

@@ -131,6 +131,10 @@ void Settings::fields(Fields<Settings>& f) {
       .may_become("1s");
   f("retry", &Settings::retry, {"whether failed calls are retried", "si se reintentan las llamadas fallidas"})
       .may_become("off,retry");
+  f("retry-budget", &Settings::retry_budget,
+    {"limit on retries across all calls to one set of targets",
+     "límite de reintentos para el conjunto de las llamadas a un mismo grupo de destinos"})
+      .may_become("budget");
   f("breaker", &Settings::breaker,
     {"a circuit breaker for each node that it calls", "un circuit breaker por cada nodo al que llama"})
       .may_become("circuit-breaker");

@@ -11,6 +11,7 @@
 #include "sim/protocols/resilience/bulkhead.hpp"
 #include "sim/protocols/resilience/circuit_breaker.hpp"
 #include "sim/protocols/resilience/retry.hpp"
+#include "sim/protocols/resilience/retry_budget.hpp"
 #include "sim/protocols/services/request_connections.hpp"
 
 namespace netsplit::microservice {
@@ -132,6 +133,7 @@ struct Settings {
   Duration lease_timeout = std::chrono::seconds{30};
   serving::Carrier transport = serving::Carrier::tcp;
   bool breaker_counts_overload = true;
+  std::variant<resilience::NoBudget, resilience::BudgetSettings> retry_budget;
   static void fields(Fields<Settings>& f);
 };
 

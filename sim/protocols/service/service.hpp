@@ -28,6 +28,7 @@ namespace netsplit::microservice {
 
 struct Service {
   static constexpr std::string_view name = "service";
+  static constexpr std::string_view real_programs = "Tomcat, HikariCP, Resilience4j";
   static constexpr Appearance appearance{NodeRole::service};
   static constexpr std::string_view synonyms = "microservice, application";
   static constexpr Text about{
@@ -47,9 +48,10 @@ struct Service {
   using Calls = List<sql::Port, leasing::Port, sql::Logins>;
   using MayUse = List<SharedProcessor, Container>;
   static constexpr bool may_delay_exit = true;
-  using Marks = List<Overloaded, Relieved, CallsFail, CallsSucceed, QueryFails, Declines, PoolExhausted,
-                     PoolFree, BreakerOpens, BreakerCloses, UnknownOperation, CannotConnect, RetryOverload,
-                     RetryOverloadEnds, CallStorm, CallStormFades, BreakerStaysOpen, BulkheadFull>;
+  using Marks =
+      List<Overloaded, Relieved, CallsFail, CallsSucceed, QueryFails, Declines, PoolExhausted, PoolFree,
+           BreakerOpens, BreakerCloses, UnknownOperation, CannotConnect, RetryOverload, RetryOverloadEnds,
+           CallStorm, CallStormFades, BreakerStaysOpen, BulkheadFull, serving::BudgetSpent>;
   enum class Timer : std::uint8_t {
     work,
     call,
@@ -213,6 +215,7 @@ struct Service {
     std::uint64_t turn = 0;
     resilience::Bulkhead bulkhead;
     resilience::Lately bulkhead_refusals{1, 0};
+    serving::MarkedBudget budget;
   };
   struct PooledConnection {
     /// `testing`: it was idle for long, and must answer before a job gets it.
