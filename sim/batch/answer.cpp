@@ -114,6 +114,22 @@ class Recommending : AnswerParts {
     return Winner{*row, label, may_recommend(*row)};
   }
 
+  std::string choices_of(std::size_t row) const { return name(row); }
+
+  Rows two_best(std::size_t winner) const {
+    const Standings& first = standings_.front();
+    Rows rivals = first.order;
+    std::erase_if(rivals, [&](std::size_t r) { return name(r) == name(winner); });
+    std::ranges::stable_partition(rivals, [&](std::size_t r) { return !contains_row(first.leaders, r); });
+    Rows rows;
+    for (const Standings& s : standings_)
+      for (const std::size_t r : s.order)
+        if (name(r) == name(winner) || (!rivals.empty() && name(r) == name(rivals.front())))
+          rows.push_back(r);
+    std::ranges::sort(rows);
+    return rows;
+  }
+
  private:
   /// Returns a row whose choices lead under all conditions.
   std::optional<std::size_t> common_leader() const {
@@ -348,6 +364,16 @@ std::string answer_of(const std::vector<Table>& tables, const Prepared& prepared
 std::optional<Winner> winner_of(const std::vector<Table>& tables, const Prepared& prepared) {
   if (tables.empty() || tables.front().rows.size() < 2) return {};
   return Recommending(tables, prepared, Language::english).winner();
+}
+
+std::string name_of_row(std::size_t row, const std::vector<Table>& tables, const Prepared& prepared,
+                        Language language) {
+  return Recommending(tables, prepared, language).choices_of(row);
+}
+
+std::vector<std::size_t> rows_of_two_best(std::size_t winner, const std::vector<Table>& tables,
+                                          const Prepared& prepared) {
+  return Recommending(tables, prepared, Language::english).two_best(winner);
 }
 
 }  // namespace netsplit::batch

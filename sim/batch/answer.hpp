@@ -25,12 +25,23 @@ struct Winner {
 /// Returns the row that the answer names, if it names exactly one for all conditions.
 std::optional<Winner> winner_of(const std::vector<Table>& tables, const Prepared& prepared);
 
+/// Names the choices of a row as the answer does: "timeout=4s".
+std::string name_of_row(std::size_t row, const std::vector<Table>& tables, const Prepared& prepared,
+                        Language language);
+
+/// Returns the rows with the choices of the row `winner` or of its best rival, under all conditions,
+/// ascending. A rival that did equally well counts only if there is no other one.
+std::vector<std::size_t> rows_of_two_best(std::size_t winner, const std::vector<Table>& tables,
+                                          const Prepared& prepared);
+
 struct AnswerNote {
   std::string text;
   /// A command that follows the text. May be empty.
   std::string command{};
   /// It applies only to the winner of the usual ranking.
   bool is_about_leader = false;
+  /// It says that the assumed parameters were not varied.
+  bool is_about_assumptions = false;
 
   std::string line() const { return command.empty() ? text : text + " " + command; }
 };

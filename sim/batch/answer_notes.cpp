@@ -6,6 +6,7 @@
 
 #include "sim/batch/answer.hpp"
 #include "sim/batch/answer_parts.hpp"
+#include "sim/batch/assumptions.hpp"
 
 namespace netsplit::batch {
 namespace {
@@ -107,7 +108,13 @@ class Noting : AnswerParts {
     };
     if (has_resolver() && !has_strategies && std::ranges::any_of(prepared_.scenarios, has_steps))
       add(words(kNoteStrategies));
-    notes.resize(std::min(notes.size(), kMostAnswerNotes - (has_strategies ? 1 : 0)));
+    const std::vector<Assumption> assumed = assumptions_of(prepared_);
+    const bool rests_on_assumed = !assumed.empty() && std::ranges::any_of(standings_, [](const Standings& s) {
+      return s.result == Result::recommended;
+    });
+    notes.resize(
+        std::min(notes.size(), kMostAnswerNotes - (has_strategies ? 1 : 0) - (rests_on_assumed ? 1 : 0)));
+    if (rests_on_assumed) notes.push_back(untested_note(assumed, language_));
     if (has_strategies)
       notes.push_back({words(kNoteCluster), fmt::format("{} review --nodes 5 --zones 3", program)});
     return notes;

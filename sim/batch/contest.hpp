@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 
@@ -28,6 +29,8 @@ struct Contestant {
   std::string strategy_setting;
   /// The settings that its protocols offer for a comparison, as values of --over.
   std::set<std::string> compared;
+  /// Its assumed parameters by their names for --set, with their values in the first layer that has them.
+  std::map<std::string, Duration> assumed{};
 };
 
 /// `seed` draws the nodes of the steps.

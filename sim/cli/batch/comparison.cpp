@@ -8,6 +8,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
+#include "sim/batch/assumptions.hpp"
 #include "sim/batch/goal.hpp"
 #include "sim/batch/replay.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
@@ -193,6 +194,29 @@ void Comparison::make_tables(const std::string& keys, const ComparisonSpec& own,
   if (!goal.cost.empty()) choose_cheapest(goal.cost);
   if (tables_.size() == 1 && !advice_)
     overview_ = batch::overview_of(tables_.front(), prepared_, language, !chosen.empty());
+}
+
+void Comparison::test_assumptions(const std::string& keys, const ComparisonSpec& own,
+                                  const ComparisonGoal& goal, const RunAll& run_all) {
+  const std::vector<batch::Assumption> assumptions = batch::assumptions_of(prepared_);
+  if (advice_ || !winner_ || assumptions.empty()) return;
+  const std::vector<std::size_t> rows = batch::rows_of_two_best(winner_->row, tables_, prepared_);
+  for (const batch::Assumption& assumed : assumptions)
+    for (const Duration value : {assumed.value * 3, assumed.value / 2}) {
+      const batch::Assumption tried{assumed.name, value};
+      const batch::Prepared trial = batch::with_assumption(prepared_, rows, tried);
+      batch::Store store("", trial);
+      if (!run_all(trial, store)) return;
+      Comparison other(trial, store, terminal_, "");
+      other.make_tables(keys, own, goal);
+      const auto& winner = other.winner_;
+      if (winner && rows[winner->row] == winner_->row) continue;
+      const std::string rival =
+          winner ? batch::name_of_row(rows[winner->row], tables_, prepared_, terminal_.language) : "";
+      answer_ += batch::trial_text({assumed, tried, rival}, terminal_.language);
+      break;
+    }
+  std::erase_if(answer_notes_, [](const batch::AnswerNote& note) { return note.is_about_assumptions; });
 }
 
 void Comparison::choose_cheapest(const std::string& cost) {

@@ -1,6 +1,7 @@
 #pragma once
 // Prints a comparison, and writes its files.
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -36,6 +37,12 @@ class Comparison {
 
   /// An empty list of keys chooses the scenario's `own` columns, or the default ones if it has none.
   void make_tables(const std::string& keys, const ComparisonSpec& own, const ComparisonGoal& goal = {});
+  /// Makes all runs of a batch. Returns false if some are missing.
+  using RunAll = std::function<bool(const batch::Prepared&, batch::Store&)>;
+  /// Repeats the two best settings with each assumed parameter halved and tripled, and adds to the answer
+  /// where that changes the recommendation. Requires make_tables() with the same arguments.
+  void test_assumptions(const std::string& keys, const ComparisonSpec& own, const ComparisonGoal& goal,
+                        const RunAll& run_all);
   /// Replaces the short table by a matrix. An empty key chooses the default column.
   void make_matrix(const std::string& key);
   /// Prints the answer, the short table or the matrix, and the notes.

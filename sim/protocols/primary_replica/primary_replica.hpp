@@ -29,6 +29,7 @@ enum class Engine : std::uint8_t { sql, redis };
 
 struct PrimaryReplica {
   static constexpr std::string_view name = "primary-replica";
+  static constexpr std::string_view real_programs = "PostgreSQL, Redis, MySQL";
   static constexpr Appearance appearance{NodeRole::store};
   static constexpr std::string_view synonyms =
       "leader-follower, master-slave, read replica, Redis, MySQL, Postgres, PostgreSQL";

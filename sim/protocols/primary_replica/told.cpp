@@ -93,7 +93,8 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
      "sigue a ese primario"})
       .may_become("true");
   f("start-time", &Config::start_time,
-    {"time that a stopped server needs to start", "tiempo que tarda en arrancar un servidor parado"});
+    {"time that a stopped server needs to start", "tiempo que tarda en arrancar un servidor parado"})
+      .assumed();
   static constexpr std::string_view kEngines[] = {"sql", "redis"};
   f.word(
       "engine", &Config::engine, kEngines,
