@@ -55,6 +55,7 @@ struct NoParent {
 
 struct Actor {
   static constexpr std::string_view name = "actor";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr Text about{"a kind of actor: mailbox, threads, time per message, failures and supervision",
                               "una clase de actores: buzón, hilos, tiempo por mensaje, fallos y supervisión"};
   static constexpr Guarantee guarantees[] = {

@@ -25,6 +25,7 @@ namespace netsplit::actor_system {
 
 struct ActorSystem : acting::ActorHost {
   static constexpr std::string_view name = "actor-system";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr Appearance appearance{NodeRole::service};
   static constexpr Text about{
       "runs actors: mailboxes, dispatchers and supervision; actor kinds go above it in the stack",

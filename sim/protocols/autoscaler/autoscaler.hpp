@@ -131,6 +131,7 @@ struct RequestsMetric {
 
 struct Autoscaler {
   static constexpr std::string_view name = "autoscaler";
+  static constexpr std::string_view real_programs = "Kubernetes";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms =
       "HPA, autoscaling, elasticity, Kubernetes, escalado automático, elasticidad";

@@ -19,6 +19,7 @@ enum class AutoConnect : std::uint8_t { always, once, never };
 
 struct Beam : erlang_node::Service {
   static constexpr std::string_view name = "beam";
+  static constexpr std::string_view real_programs = "Erlang/OTP";
   static constexpr std::string_view settings_file = "sys.config";
   static constexpr Appearance appearance{NodeRole::runtime};
   /// The runtime catches SIGTERM and calls init:stop(), so a hung one ends only with SIGKILL.
@@ -134,8 +135,7 @@ struct Beam : erlang_node::Service {
   static void on_indication(Ctx& ctx, const k8s::HealthProbe& probe);
   /// Gives the message to the part that has a function for it.
   template <class M>
-    requires(!is_in<M, List<ClaimName, NameTaken>>)
-  void on_message(Ctx& ctx, NodeId from, const M& message) {
+  requires(!is_in<M, List<ClaimName, NameTaken>>) void on_message(Ctx& ctx, NodeId from, const M& message) {
     const Runtime node{ctx, distribution_};
     if constexpr (requires { distribution_.on(ctx, from, message); }) distribution_.on(ctx, from, message);
     else if (!accepts(ctx, from)) return;

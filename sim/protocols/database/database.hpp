@@ -40,6 +40,7 @@ struct WithLocks {
 
 struct Database : SharedProcessor {
   static constexpr std::string_view name = "database";
+  static constexpr std::string_view real_programs = "PostgreSQL, MySQL";
   static constexpr Appearance appearance{NodeRole::store};
   static constexpr std::string_view synonyms = "DB, SQL, Postgres, PostgreSQL, MySQL, base de datos";
   static constexpr Text about{

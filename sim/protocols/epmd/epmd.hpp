@@ -14,6 +14,7 @@ namespace netsplit::port_mapping {
 
 struct Epmd {
   static constexpr std::string_view name = "epmd";
+  static constexpr std::string_view real_programs = "Erlang/OTP";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr Text about{
       "Erlang's port mapper: registers the nodes of one host, and finds them for other nodes",

@@ -83,6 +83,7 @@ struct StoreBack {
 
 struct Journal : Journaling {
   static constexpr std::string_view name = "journal";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr std::string_view synonyms =
       "event sourcing, event store, persistence, registro de eventos, diario";
   static constexpr Text about{"event journal for entities: numbers, stores and replays their events",

@@ -43,6 +43,7 @@ struct ShortPast {
 
 struct JournalStore : EventLog {
   static constexpr std::string_view name = "journal-store";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr Appearance appearance{NodeRole::store};
   static constexpr Text about{"storage for journals: stores events and snapshots, and replays them",
                               "almacén de los diarios: guarda eventos e instantáneas, y los relee"};

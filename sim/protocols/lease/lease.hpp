@@ -41,6 +41,7 @@ struct LeaseRefused {
 
 struct Lease {
   static constexpr std::string_view name = "lease";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms = "lock, distributed lock, fencing, concesión, bloqueo";
   static constexpr Text about{"lease service: one holder at a time",

@@ -25,6 +25,7 @@ struct Expires {
 
 struct LeaseStore {
   static constexpr std::string_view name = "lease-store";
+  static constexpr std::string_view real_programs = "etcd";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view usual_provider = "raft";
   static constexpr bool is_supporting = true;

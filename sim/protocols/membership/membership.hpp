@@ -43,6 +43,7 @@ struct LeaveCommand {
 
 struct ClusterMembership : Membership, ClusterView {
   static constexpr std::string_view name = "membership";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr Appearance appearance{NodeRole::member, "status"};
   static constexpr std::string_view usual_provider = "phi-accrual";
   static constexpr std::string_view synonyms =

@@ -20,6 +20,7 @@ struct Schema {
 
 struct Mnesia {
   static constexpr std::string_view name = "mnesia";
+  static constexpr std::string_view real_programs = "Mnesia";
   static constexpr Appearance appearance{NodeRole::member};
   static constexpr std::string_view usual_provider = "beam";
   static constexpr std::string_view synonyms = "ejabberd, inconsistent_database";

@@ -54,6 +54,7 @@ struct NetTicksRestore {
 
 struct NetTicks : FailureDetector {
   static constexpr std::string_view name = "net-ticks";
+  static constexpr std::string_view real_programs = "Erlang/OTP";
   static constexpr Text about{
       "failure detector of Erlang and RabbitMQ: a node is suspected when its connection is lost",
       "detector de fallos de Erlang y RabbitMQ: se sospecha de un nodo cuando se pierde su conexión"};

@@ -14,6 +14,7 @@ namespace netsplit::patroni {
 
 struct Patroni {
   static constexpr std::string_view name = "patroni";
+  static constexpr std::string_view real_programs = "Patroni";
   static constexpr std::string_view settings_file = "patroni.yml";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms = "PostgreSQL, Postgres, Spilo";

@@ -81,6 +81,7 @@ struct PhiRestore {
 
 struct PhiAccrual : FailureDetector, LifeWatch {
   static constexpr std::string_view name = "phi-accrual";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr Text about{
       "failure detector of Akka and Pekko Cluster: suspicion grows with the silence",
       "detector de fallos de Akka y Pekko Cluster: la sospecha crece con el silencio"};

@@ -21,6 +21,7 @@ namespace netsplit {
 
 struct QuorumStore {
   static constexpr std::string_view name = "quorum-store";
+  static constexpr std::string_view real_programs = "Cassandra, Riak";
   static constexpr Appearance appearance{NodeRole::member};
   static constexpr std::string_view synonyms = "Cassandra, Dynamo, Riak, quorum, key-value store, KV store";
   static constexpr Text about{"key-value store without a leader: N replicas, W for a write, R for a read",

@@ -12,6 +12,7 @@ namespace netsplit::raft_store {
 
 struct RaftStore {
   static constexpr std::string_view name = "raft-store";
+  static constexpr std::string_view real_programs = "etcd";
   static constexpr std::string_view usual_provider = "raft";
   static constexpr Text about{"linearizable registers on a Raft log",
                               "registros linealizables sobre el log de Raft"};

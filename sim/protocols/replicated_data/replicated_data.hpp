@@ -22,6 +22,7 @@ namespace netsplit::replicated_data {
 
 struct ReplicatedData : DistributedData {
   static constexpr std::string_view name = "replicated-data";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr std::string_view synonyms = "CRDT, distributed data, ddata, ORSet, GCounter, PNCounter";
   static constexpr Text about{
       "replicated data types of Akka and Pekko: every member stores all values and merges their copies",

@@ -155,6 +155,7 @@ struct KeepsUpstream {
 
 struct Repmgr {
   static constexpr std::string_view name = "repmgr";
+  static constexpr std::string_view real_programs = "repmgr";
   static constexpr std::string_view settings_file = "repmgr.conf";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms = "repmgrd, PostgreSQL, Postgres";

@@ -18,6 +18,7 @@ inline constexpr Duration kPingPeriod = std::chrono::seconds{1}, kHelloPeriod = 
 
 struct Sentinel {
   static constexpr std::string_view name = "sentinel";
+  static constexpr std::string_view real_programs = "Redis";
   static constexpr std::string_view settings_file = "sentinel.conf";
   static constexpr Appearance appearance{NodeRole::registry};
   static constexpr std::string_view synonyms = "Redis, Valkey, centinela";

@@ -32,6 +32,7 @@ namespace netsplit::sharding {
 
 struct Sharding : Entities {
   static constexpr std::string_view name = "sharding";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr std::string_view synonyms = "cluster sharding";
   static constexpr Text about{
       "cluster sharding of Akka and Pekko: each entity lives on one member, and any member finds it",

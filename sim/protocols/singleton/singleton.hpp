@@ -80,6 +80,7 @@ struct WaitsForLease {
 
 struct Singleton : Single, OrderlyStop {
   static constexpr std::string_view name = "singleton";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr Appearance appearance{.title = {"singleton", "singleton"}};
   static constexpr std::string_view synonyms = "cluster singleton, instancia única";
   static constexpr Text about{"cluster singleton of Akka and Pekko: one instance, on the oldest member",

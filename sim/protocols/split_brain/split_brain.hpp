@@ -120,6 +120,7 @@ struct LeaseFailed {
 
 struct SplitBrain : Downing {
   static constexpr std::string_view name = "split-brain";
+  static constexpr std::string_view real_programs = "Pekko, Akka";
   static constexpr std::string_view settings_file = "application.conf";
   static constexpr std::string_view synonyms = "SBR, split brain resolver, downing, dar de baja";
   static constexpr Text about{
