@@ -123,11 +123,19 @@ struct ParameterName {
 };
 
 /// The alternative that a parameter of a shipped protocol has by default. Empty if it is no choice.
-std::string default_choice(const ParameterName& name) {
+/// The layer's `parameters` may select the defaults of a real program.
+std::string default_choice(const ParameterName& name, const Json& parameters) {
   const auto protocol = make_registry().find(name.protocol);
   if (protocol == nullptr) return {};
   const auto field = std::ranges::find(protocol->parameters, name.parameter, &FieldInfo::name);
   if (field == protocol->parameters.end() || field->choices.empty() || field->required) return {};
+  for (const FieldInfo& selector : protocol->parameters)
+    for (const ProgramDefault& one : selector.program_defaults) {
+      const Json* const program = parameters.find(selector.name);
+      if (program != nullptr && program->is_string() && program->text() == one.program &&
+          one.parameter == name.parameter)
+        return std::string(one.value);
+    }
   const FieldValue value = field->get(protocol->make({1, name.protocol, NodeId{0}, 1, {}})->config(0));
   return field->choices[std::get<std::shared_ptr<const ChosenValue>>(value)->alternative].name;
 }
@@ -212,7 +220,7 @@ class Setter {
   /// The fields of the alternative that a parameter has chosen, or has by default. Null if it is no choice.
   Json* choice_in(Json& parameters, const ParameterName& name, bool for_itself) {
     if (parameters.find(name.parameter) == nullptr)
-      if (const std::string usual = default_choice(name); !usual.empty())
+      if (const std::string usual = default_choice(name, parameters); !usual.empty())
         put(parameters, name.parameter, Json(usual), parameters.place());
     Json* const written = parameters.find(name.parameter);
     if (written == nullptr) return nullptr;

@@ -236,15 +236,19 @@ std::optional<std::int64_t> Reading::read_drift(const Spot& spot) {
 std::optional<std::size_t> Reading::read_word(const Spot& spot, std::span<const std::string_view> words) {
   const std::vector<std::string> known(words.begin(), words.end());
   // A version such as 1.33 is a word, also without quotation marks.
-  const bool is_version = spot->is_number() && !words.empty() && is_digit(words.front().front());
-  if (!spot->is_string() && !is_version) {
-    const std::string all = fmt::format("\"{}\"", fmt::join(known, "\", \""));
-    return error(spot, say(kReadExpectedOneOf, all, kind_name(spot->kind()))), std::nullopt;
-  }
-  const std::string word(is_version ? spot->number_text() : spot->text());
+  const bool is_version =
+      (spot->is_number() || spot->is_string()) && !words.empty() && is_digit(words.front().front());
+  const auto expected = [&](const auto& found) {
+    return error(spot, say(kReadExpectedOneOf, fmt::format("\"{}\"", fmt::join(known, "\", \"")), found)),
+           std::nullopt;
+  };
+  if (!spot->is_string() && !is_version) return expected(kind_name(spot->kind()));
+  const std::string word(spot->is_number() ? spot->number_text() : spot->text());
   const auto found = std::find(words.begin(), words.end(), word);
-  if (found == words.end()) return unknown(spot, sentence::read_unknown_word, word, known), std::nullopt;
-  return static_cast<std::size_t>(found - words.begin());
+  if (found != words.end()) return static_cast<std::size_t>(found - words.begin());
+  // The version with the most similar digits is no good guess.
+  if (is_version) return expected(shown(word));
+  return unknown(spot, sentence::read_unknown_word, word, known), std::nullopt;
 }
 
 bool Reading::check_name(const Spot& spot, std::string_view name, bool at_key) {

@@ -28,6 +28,15 @@ constexpr Text kOperationFails{
     "{0} {0:health check|health checks in a row} failed, and the operation \"{1}\" returned an error",
     "{0} {0:comprobación salió|comprobaciones seguidas salieron} mal, y la operación \"{1}\" devolvió un error"};
 
+/// The time in which the connection of a check must open, if that has a limit of its own. Source: HAProxy's
+/// configuration manual, `timeout check`.
+std::optional<Duration> check_connect_limit(const LoadBalancer::Config& config) {
+  const auto* checks = std::get_if<Checks>(&config.health);
+  if (config.like != Program::haproxy || checks == nullptr || checks->timeout == Duration{0}) return {};
+  const Duration limit = config.time_to_connect();
+  return limit > Duration{0} ? std::min(limit, checks->interval) : checks->interval;
+}
+
 }  // namespace
 
 void LoadBalancer::on_check_timeout(Ctx& ctx, NodeId target) {
@@ -98,8 +107,10 @@ void LoadBalancer::check(Ctx& ctx, std::size_t place) {
   health.asked_at = ctx.now();
   health.only_connects =
       checks->kind == CheckKind::connect && checks->operation.empty() && target != ctx.self();
+  const auto to_connect = check_connect_limit(ctx.config());
   const auto send = [&](const auto& message) {
-    return connections_.send(ctx, ctx.config().transport, target, message);
+    return connections_.send(ctx, ctx.config().transport, target, message,
+                             to_connect ? serving::kTcpToKernel : kLinuxTcp);
   };
   if (health.only_connects) health.check_ticket = connections_.connect(ctx, target, next_);
   else if (checks->operation.empty())
@@ -107,7 +118,18 @@ void LoadBalancer::check(Ctx& ctx, std::size_t place) {
   else
     health.check_ticket = send(
         serving::Request{next_, checks->time_limit(), false, serving::operation_code(checks->operation)});
-  ctx.arm(Timer::check_timeout, checks->time_limit(), target);
+  const bool is_connecting = to_connect && connections_.has_new_connection(health.check_ticket);
+  ctx.arm(Timer::check_timeout, is_connecting ? *to_connect : checks->time_limit(), target);
+}
+
+void LoadBalancer::on_check_connected(Ctx& ctx, std::size_t place) {
+  const NodeId target = targets_[place].node;
+  if (health_[place].only_connects) {
+    connections_.give_up(ctx, health_[place].check_ticket);
+    end_check(ctx, target, {health_[place].asked, true});
+  } else if (check_connect_limit(ctx.config())) {
+    ctx.arm(Timer::check_timeout, std::get<Checks>(ctx.config().health).timeout, target);
+  }
 }
 
 void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Checked& checked) {

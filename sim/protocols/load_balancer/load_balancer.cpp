@@ -209,9 +209,7 @@ void LoadBalancer::on_connected(Ctx& ctx, NodeId peer, Lane lane) {
     return ctx.arm(Timer::request, ctx.config().timeout, About{*number});
   }
   const std::size_t place = place_of(peer);
-  if (place == targets_.size() || health_[place].asked != *number || !health_[place].only_connects) return;
-  connections_.give_up(ctx, health_[place].check_ticket);
-  end_check(ctx, peer, {*number, true});
+  if (place < targets_.size() && health_[place].asked == *number) on_check_connected(ctx, place);
 }
 
 void LoadBalancer::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {

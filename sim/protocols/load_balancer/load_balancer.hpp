@@ -101,6 +101,8 @@ struct LoadBalancer {
     /// 0: `timeout` also covers the opening of the connection.
     Duration connect_timeout{0};
     bool keep_alive = true;
+    /// 0: no limit.
+    Duration time_to_connect() const { return connect_timeout > Duration{0} ? connect_timeout : timeout; }
     static void fields(Fields<Config>& f);
   };
 
@@ -285,6 +287,7 @@ struct LoadBalancer {
   void set_ready(Ctx& ctx, NodeId pod, bool is_ready);
   /// Marks the rule that keeps the target of a failed request in rotation.
   void note_kept_target(Ctx& ctx, const Forwarded& request);
+  void on_check_connected(Ctx& ctx, std::size_t place);
   void on_check_timeout(Ctx& ctx, NodeId target);
   void hear(Ctx& ctx, NodeId from);
   /// Lists those that are up, and those that get requests.

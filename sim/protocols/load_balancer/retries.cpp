@@ -12,7 +12,7 @@ namespace {
 constexpr Duration kLongestTurnAround = std::chrono::seconds{1};
 
 Duration turn_around(const LoadBalancer::Config& config) {
-  const Duration limit = config.connect_timeout > Duration{0} ? config.connect_timeout : config.timeout;
+  const Duration limit = config.time_to_connect();
   return limit > Duration{0} ? std::min(limit, kLongestTurnAround) : kLongestTurnAround;
 }
 

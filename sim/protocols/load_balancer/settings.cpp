@@ -21,6 +21,7 @@ constexpr ProgramDefault kBalancerDefaults[] = {
     {"haproxy", "health.kind", "connect"},
     {"haproxy", "health.timeout", "0s"},
     {"nginx", "timeout", "60s"},
+    {"nginx", "connect-timeout", "60s"},
     {"nginx", "retries", "1000"},
     {"nginx", "retry-on", "no-answer"},
     {"nginx", "keep-alive", "false"},

@@ -124,8 +124,7 @@ void Swim::on_message(Ctx& ctx, NodeId from, const PushPull& list) {
     ctx.send(from, answer, lane_for(kListLanes, {from, self_}));
   }
   for (const NodeId member : members_in(State::faulty))
-    if (!contains(list.forgotten, member) &&
-        !std::ranges::binary_search(list.differing, member, {}, &Update::member))
+    if (!contains(list.forgotten, member) && std::ranges::count(list.differing, member, &Update::member) == 0)
       apply(ctx, {member, 0, State::alive, member});
   for (const Update& news : list.differing) {
     const bool is_doubt = news.state != State::alive && !news.is_farewell();

@@ -219,7 +219,7 @@ void Lanes::asked_to_connect(RunState& run, Above above, ConnectionIndex way, st
   };
   // No handler of a paused node may run.
   if (run.nodes.is_paused(node) && mine() != kNoConnection)
-    std::ranges::fill(streams_.connections[mine()].flow->users, kNoLayer);
+    for (LayerId& user : streams_.connections[mine()].flow->users) user = kNoLayer;
   // Who hears that the old one is replaced may ask for another at once.
   while (mine() != kNoConnection && streams_.connections[mine()].state != Connection::State::opening)
     end_connection(run, above, mine(), ConnectionEnd::replaced);
