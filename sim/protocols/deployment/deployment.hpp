@@ -133,6 +133,8 @@ struct Controller : Scalable {
   };
   /// The hosts of one zone share a limit on taints.
   struct Zone {
+    /// Empty for the hosts without a zone.
+    std::string name;
     std::size_t hosts = 0;
     LocalTime next_taint{};
     bool has_stopped = false;
@@ -188,7 +190,7 @@ struct Controller : Scalable {
   std::size_t hosts_ = 0;
   std::vector<Zone> zones_;
   Endpoints published_;
-  bool is_publishing_ = false, has_pending_ = false;
+  bool is_publishing_ = false, has_pending_ = false, are_all_lost_ = false;
 };
 
 }  // namespace netsplit::k8s

@@ -17,8 +17,8 @@ constexpr Duration kTaintInterval = std::chrono::seconds{10}, kSlowTaintInterval
 constexpr std::size_t kUnhealthyZonePercent = 55, kLeastUnhealthyHosts = 3, kLargeZoneHosts = 50;
 
 constexpr Text kZoneIsDisrupted{
-    "{0} of the {1} hosts of one zone are silent, so it stops in that zone",
-    "no responden {0} de las {1} máquinas de una zona, así que se detiene en esa zona"};
+    "{0} of the {1} hosts in the zone {2} are silent, so it taints no further host there while that lasts",
+    "no responden {0} de las {1} máquinas de la zona {2}, así que no marca ninguna más allí mientras siga así"};
 
 }  // namespace
 
@@ -33,6 +33,7 @@ void Controller::list_hosts(const Ctx& ctx) {
       const std::string_view zone = ctx.config().evicts_by_zone ? ctx.zone_of(node) : std::string_view();
       zone_of_host.push_back(named_zones.try_emplace(zone, named_zones.size()).first->second);
       zones_.resize(named_zones.size());
+      zones_[zone_of_host.back()].name = zone;
       ++zones_[zone_of_host.back()].hosts;
     }
     places_[node] = {host, zone_of_host[host], ctx.now()};
@@ -58,11 +59,12 @@ void Controller::taint_hosts(Ctx& ctx) {
     if (place.lost_since && place.status && !place.status->leaves &&
         lost[place.zone].insert(place.host).second)
       ++all_lost;
-  if (all_lost < hosts_) {
+  const bool were_all_lost = std::exchange(are_all_lost_, all_lost == hosts_);
+  if (!are_all_lost_) {
     for (std::size_t zone = 0; zone < zones_.size(); ++zone) taint_in_zone(ctx, zone, lost[zone]);
     return;
   }
-  if (!std::ranges::all_of(zones_, &Zone::has_stopped))
+  if (!were_all_lost)
     ctx.mark(EvictionsStop{static_cast<std::uint32_t>(hosts_), static_cast<std::uint32_t>(hosts_)});
   for (Zone& zone : zones_) zone.has_stopped = true;
   for (auto& [node, place] : places_) place.tainted_since.reset();
@@ -77,8 +79,8 @@ void Controller::taint_in_zone(Ctx& ctx, std::size_t position, const std::set<st
              had_stopped = std::exchange(zone.has_stopped, stops);
   if (stops && !had_stopped) {
     const EvictionsStop mark{static_cast<std::uint32_t>(lost.size()), static_cast<std::uint32_t>(zone.hosts)};
-    if (zones_.size() == 1) ctx.mark(mark);
-    else ctx.mark(mark, {.says = say(kZoneIsDisrupted, mark.lost, mark.hosts)});
+    if (zone.name.empty()) ctx.mark(mark);
+    else ctx.mark(mark, {.says = say(kZoneIsDisrupted, mark.lost, mark.hosts, zone.name)});
   }
   if (stops) return;
   const Duration interval = is_disrupted ? kSlowTaintInterval : kTaintInterval;
