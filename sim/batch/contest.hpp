@@ -29,7 +29,8 @@ struct Contestant {
   std::string strategy_setting;
   /// The settings that its protocols offer for a comparison, as values of --over.
   std::set<std::string> compared;
-  /// Its assumed parameters by their names for --set, with their values in the first layer that has them.
+  /// Its assumed parameters by their names for --set, with their defaults. 0 if the scenario sets the
+  /// parameter in the first layer that has it.
   std::map<std::string, Duration> assumed{};
 };
 

@@ -53,6 +53,10 @@ struct BatchEnd {
 BatchEnd run_with_progress(const batch::Prepared& prepared, const Registry& registry, batch::Store& store,
                            const Arguments& arguments, const Terminal& terminal, const std::string& path);
 
+/// Makes the runs that test an assumed parameter, with a line of progress. Returns whether all have finished.
+bool run_trial(const batch::Prepared& trial, const Registry& registry, batch::Store& store,
+               const Arguments& arguments, const Terminal& terminal);
+
 /// Says that runs have no row, for want of memory. Nothing if all have one.
 void tell_without_row(const batch::Progress& progress, const Terminal& terminal);
 

@@ -120,4 +120,19 @@ std::string closing_lines(const BatchEnd& end, std::uint64_t as_stated, const Te
                 number_text(rate, 3, language), count(as_stated));
 }
 
+bool run_trial(const batch::Prepared& trial, const Registry& registry, batch::Store& store,
+               const Arguments& arguments, const Terminal& terminal) {
+  constexpr Text kTestingAssumptions{"testing an assumed parameter: {0} of {1} runs",
+                                     "probando un parámetro supuesto: {0} de {1} ejecuciones"};
+  const Interrupts interrupts;
+  ProgressBar bar(terminal, arguments.has("--quiet"));
+  const auto go_on = [&](const batch::Progress& progress) {
+    bar.show_line(format(terminal.language, kTestingAssumptions, progress.done(), progress.total));
+    return Interrupts::signal() == 0;
+  };
+  const batch::Progress made =
+      batch::run_batch(trial, registry, store, {.jobs = jobs_of(arguments), .seconds = {}, .go_on = go_on});
+  return made.done() == trial.rows() && made.broken == 0;
+}
+
 }  // namespace netsplit::cli

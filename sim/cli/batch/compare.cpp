@@ -307,22 +307,6 @@ ComparedRuns make_runs(const batch::Prepared& prepared, const Registry& registry
   return made;
 }
 
-/// Returns whether all runs have finished.
-bool run_trial(const batch::Prepared& trial, const Registry& registry, batch::Store& store,
-               const Arguments& arguments, const Terminal& terminal) {
-  constexpr Text kTestingAssumptions{"testing an assumed parameter: {0} of {1} runs",
-                                     "probando un parámetro supuesto: {0} de {1} ejecuciones"};
-  const Interrupts interrupts;
-  ProgressBar bar(terminal, arguments.has("--quiet"));
-  const auto go_on = [&](const batch::Progress& progress) {
-    bar.show_line(format(terminal.language, kTestingAssumptions, progress.done(), progress.total));
-    return Interrupts::signal() == 0;
-  };
-  const batch::Progress made =
-      batch::run_batch(trial, registry, store, {.jobs = jobs_of(arguments), .seconds = {}, .go_on = go_on});
-  return made.done() == trial.rows() && made.broken == 0;
-}
-
 int compare(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.has("--print-faults")) {
     print_bytes(
