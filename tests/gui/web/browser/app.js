@@ -145,7 +145,7 @@ function dropSheetOnDisk() {
 
 function nativeReport(...words) {
   const folder = fs.mkdtempSync(path.join(there, "report-")), began = Date.now();
-  call(...words, "-q", "--out", folder);
+  spawnSync(program, [...words, "-q", "--out", folder], { cwd: path.join(home, "docs/examples") });
   console.log(`${words[0]} on the command line: ${(Date.now() - began) / 1000} s`);
   return fs.readFileSync(path.join(folder, "report.html"), "utf8");
 }
@@ -169,7 +169,8 @@ async function main() {
     logs: { native: nativeReport("replay", logs),
       files: fs.readdirSync(logs).map((name) => (name === "b.log" ? packed(name, fs.readFileSync(path.join(logs, name))) : dropped(path.join(logs, name)))) },
     conf: { files: [dropped(conf)], flags: { nodes: "3" }, native: nativeReport("review", conf, "--nodes", "3") },
-    yaml: { files: [dropped(yaml)], flags: { nodes: "2" }, native: nativeReport("review", yaml, "--nodes", "2") },
+    // The steps contain the path as it was given, and a browser knows only the file's name.
+    yaml: { files: [dropped(yaml)], flags: { nodes: "2" }, native: nativeReport("review", path.basename(yaml), "--nodes", "2") },
     five: { flags: { nodes: "5", zones: "" }, native: nativeReport("compare", "--nodes", "5") },
     large: { files: [packed("large.log", Buffer.alloc(201e6))] },
     markup: { files: [["<img src=x>.zip", btoa("PK\x03\x04")]] },
