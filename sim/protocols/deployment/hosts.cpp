@@ -73,6 +73,7 @@ void Controller::taint_hosts(Ctx& ctx) {
 /// Source: ComputeZoneState and setLimiterInZone. A zone without any healthy host keeps the usual rate.
 void Controller::taint_in_zone(Ctx& ctx, std::size_t position, const std::set<std::size_t>& lost) {
   Zone& zone = zones_[position];
+  INVARIANT(lost.size() <= zone.hosts, "a zone has lost more hosts than it has");
   const bool is_disrupted = lost.size() >= kLeastUnhealthyHosts && lost.size() < zone.hosts &&
                             lost.size() * 100 >= kUnhealthyZonePercent * zone.hosts;
   const bool stops = is_disrupted && zone.hosts <= kLargeZoneHosts,

@@ -255,7 +255,7 @@ void LoadBalancer::end(Ctx& ctx, std::uint64_t id, Ending ending, const visits::
   if (result == serving::Result::refused || result == serving::Result::unanswered)
     note_kept_target(ctx, request);
   watch_for_outlier(ctx, request.target, result);
-  judge_passively(ctx, request.target, ending);
+  judge_passively(ctx, request, ending);
   if (const Duration penalty = ctx.config().error_penalty;
       result == serving::Result::failed && penalty > Duration{0}) {
     penalties_[id] = request.target;

@@ -260,7 +260,7 @@ struct LoadBalancer {
 
   // passive_checks.cpp
   void note_passive_attempt(Ctx& ctx, std::size_t place);
-  void judge_passively(Ctx& ctx, NodeId target, Ending ending);
+  void judge_passively(Ctx& ctx, const Forwarded& request, Ending ending);
   void block(Ctx& ctx, std::size_t place, const PassiveChecks& settings);
   void end_block(Ctx& ctx, NodeId target);
 

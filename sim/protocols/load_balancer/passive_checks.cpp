@@ -1,5 +1,6 @@
 // Blocks a target after failed requests, as nginx does. Source: ngx_http_upstream_round_robin.c.
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
@@ -42,14 +43,17 @@ void LoadBalancer::note_passive_attempt(Ctx& ctx, std::size_t place) {
   block(ctx, place, *settings);
 }
 
-void LoadBalancer::judge_passively(Ctx& ctx, NodeId target, Ending ending) {
+void LoadBalancer::judge_passively(Ctx& ctx, const Forwarded& request, Ending ending) {
+  const NodeId target = request.target;
   const auto* settings = std::get_if<PassiveChecks>(&ctx.config().outlier_detection);
   const std::size_t place = place_of(target);
   if (settings == nullptr || place == targets_.size() || targets_.size() == 1) return;
   PassiveRecord& record = health_[place].passive;
-  // An answer counts as a failure only if it is retried.
-  if (ending.result == serving::Result::ok ||
-      (ending.failure == FailureKind::answer && ctx.config().retry_on != FailureKind::answer)) {
+  // An answer counts as a failure only if it is retried: ngx_http_upstream_test_next.
+  const bool retries_answer =
+      ctx.config().retry_on == FailureKind::answer &&
+      request.retries < std::min<std::size_t>(ctx.config().retries, targets_.size() - 1);
+  if (ending.result == serving::Result::ok || (ending.failure == FailureKind::answer && !retries_answer)) {
     if (record.failed >= record.checked) return;
     const bool was_blocked = record.is_blocked;
     record = {.failed = record.failed, .checked = record.checked};

@@ -94,7 +94,9 @@ void tell(Ctx& ctx, const M& mark, const Failure& failure) {
   if (failure.heard != kNoEvent)
     return ctx.mark(mark, {.says = say(failure.is_error ? kErrors : kTooLate), .causes = {failure.heard}});
   ctx.missing(failure.target, failure.sent);
-  ctx.mark(mark);
+  // A dead process sends no message, but its host refuses the connection.
+  if (failure.is_error) ctx.mark(mark, {.says = say(kErrors)});
+  else ctx.mark(mark);
 }
 
 /// Tells when retries outnumber first requests. A value. `Storm` and `Fade` have the fields of RetryStorm and

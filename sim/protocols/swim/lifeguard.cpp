@@ -41,6 +41,7 @@ bool Swim::confirm(Ctx& ctx, const Update& news) {
   if (found == suspicions_.end() || news.state != State::suspect ||
       news.incarnation < known_[news.member].incarnation)
     return false;
+  INVARIANT(known_[news.member].state == State::suspect, "a member that is no suspect has a suspicion");
   Suspicion& suspicion = found->second;
   if (suspicion.accusers.size() > suspicion.wanted || contains(suspicion.accusers, news.by)) return false;
   insert(suspicion.accusers, news.by);
