@@ -42,6 +42,13 @@ bool shows_settings() {
   return browser().script("return String(document.querySelector('#form-rows input'))") != "null";
 }
 
+/// Keeps the opacity of each text on a canvas in `opacity["CANVAS WORDS"]`.
+constexpr const char* kRecordOpacity = R"js(
+    const pen = CanvasRenderingContext2D.prototype, { fillText } = pen;
+    window.opacity = {};
+    pen.fillText = function (words, ...rest) { opacity[this.canvas.id + " " + words] = this.globalAlpha; fillText.call(this, words, ...rest); };
+  )js";
+
 /// Waits until the element exists and has these words.
 bool comes_to_show(const std::string& selector, const std::string& words) {
   return wait_until([&] {
@@ -274,19 +281,14 @@ TEST_CASE("a reader builds a cluster of seven, and sees every strategy", "[.live
   CHECK(browser().console().empty());
 }
 
-TEST_CASE("Why? plays its steps, and shows the remedy's run beside this one", "[.live]") {
+TEST_CASE("Why? plays its steps", "[.live]") {
   const Page page = live_page("../tests/data/scenes/raft.json");
   browser().open(page.url() + "#t=20&lang=en");
   browser().click("#why");
-  REQUIRE(comes_to_show("#remedy-says", "With register-client.retries = 12: "));
-  CHECK(shown_text("#why-answer").find("Tested: without «cut», no request fails.") != std::string::npos);
+  REQUIRE(comes_to_show("#why-answer", "Tested: without «cut», no request fails."));
   settle();
   CHECK(playhead() == 5'000'000);
-  browser().script(R"js(
-    const pen = CanvasRenderingContext2D.prototype, { fillText } = pen;
-    window.opacity = {};
-    pen.fillText = function (words, ...rest) { opacity[this.canvas.id + " " + words] = this.globalAlpha; fillText.call(this, words, ...rest); };
-  )js");
+  browser().script(kRecordOpacity);
   browser().type("#reasons", kRight);
   settle();
   CHECK(shown_text("#why-steps [aria-current] .numeral") == "2");
@@ -295,12 +297,20 @@ TEST_CASE("Why? plays its steps, and shows the remedy's run beside this one", "[
       browser().script(
           "return String(opacity['map east'] < 0.5 && Math.max(opacity['map s1'], opacity['map s2']) === 1)") ==
       "true");
+  CHECK(browser().console().empty());
+}
 
+TEST_CASE("Why? shows the remedy's run beside this one", "[.live]") {
+  const Page page = live_page("../tests/data/scenes/no-retry.json");
+  browser().open(page.url() + "#t=20&lang=en");
+  browser().click("#why");
+  REQUIRE(comes_to_show("#remedy-says", "With load-balancer.retries = 1: "));
+  browser().script(kRecordOpacity);
   browser().click("#side-by-side");
   REQUIRE(comes_to_show("#rival-title", "o request fails"));
   settle();
-  CHECK(shown_text("#own-title .bad") == "7 of 60 requests fail.");
-  CHECK(browser().script("return String(opacity['rival-map s1'])") == "1");
+  CHECK(shown_text("#own-title .bad") == "7 of 59 requests fail.");
+  CHECK(browser().script("return String(opacity['rival-map lb'])") == "1");
   browser().click("#close-why");
   CHECK_FALSE(is_shown("#rival-map"));
   CHECK(browser().console().empty());
