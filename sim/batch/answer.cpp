@@ -120,7 +120,8 @@ class Recommending : AnswerParts {
     const Standings& first = standings_.front();
     Rows rivals = first.order;
     std::erase_if(rivals, [&](std::size_t r) { return name(r) == name(winner); });
-    std::ranges::stable_partition(rivals, [&](std::size_t r) { return !contains_row(first.leaders, r); });
+    std::stable_partition(rivals.begin(), rivals.end(),
+                          [&](std::size_t r) { return !contains_row(first.leaders, r); });
     Rows rows;
     for (const Standings& s : standings_)
       for (const std::size_t r : s.order)
