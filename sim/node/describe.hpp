@@ -240,10 +240,7 @@ template <class P>
   if constexpr (requires { P::totals; })
     for (const Total& t : P::totals) detail::add(info.totals, t);
   // Older protocols may have a member of this name with another type.
-  if constexpr (requires {
-                  requires std::is_same_v < std::remove_extent_t<decltype(P::needs)>,
-                  const Need > ;
-                })
+  if constexpr (requires { requires std::is_same_v<std::remove_extent_t<decltype(P::needs)>, const Need>; })
     for (const Need& n : P::needs) detail::add(info.needs, n);
   info.first_holding_total = info.totals.size();
   if constexpr (requires { P::holdings; })
@@ -283,8 +280,8 @@ template <class P>
   if constexpr (requires { P::spanish_history; }) info.spanish_history = P::spanish_history;
   if constexpr (requires { P::spanish_operations; })
     for (const std::string_view name : P::spanish_operations) detail::add(info.spanish_operations, name);
-  info.has_last_word = requires(P p, Context<P> & ctx) { p.on_stop(ctx); };
-  info.supervises = requires(P p, Context<P> & ctx) { p.on_process_ended(ctx); };
+  info.has_last_word = requires(P p, Context<P>& ctx) { p.on_stop(ctx); };
+  info.supervises = requires(P p, Context<P>& ctx) { p.on_process_ended(ctx); };
   if constexpr (requires { P::may_delay_exit; }) info.may_delay_exit = P::may_delay_exit;
   if constexpr (requires { P::depends_on_name; }) info.depends_on_name = P::depends_on_name;
   if constexpr (requires { requires std::is_same_v<decltype(&P::is_supporting), const bool*>; })

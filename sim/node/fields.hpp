@@ -193,9 +193,7 @@ template <class C>
 class Fields;
 
 template <class C>
-concept HasFields = requires(Fields<C>& f) {
-  C::fields(f);
-};
+concept HasFields = requires(Fields<C>& f) { C::fields(f); };
 
 template <class C>
 [[gnu::cold]] std::vector<FieldInfo> fields_of();
@@ -360,7 +358,7 @@ template <class C>
 class Fields : public FieldList {
  public:
   template <class T>
-  FieldRefinement operator()(std::string_view name, T C::*member, Text help) {
+  FieldRefinement operator()(std::string_view name, T C::* member, Text help) {
     const std::size_t offset = offset_of(member);
     if constexpr (std::is_same_v<T, bool>) return add(FieldType::flag, name, offset, help);
     else if constexpr (std::is_integral_v<T>) return add_integer(shape_of<T>, name, offset, help);
@@ -385,7 +383,7 @@ class Fields : public FieldList {
 
   /// A list of structs that declare their own fields. See FieldInfo::item_fields for how a file writes it.
   template <class T>
-  FieldRefinement list(std::string_view name, std::vector<T> C::*member, Text help) {
+  FieldRefinement list(std::string_view name, std::vector<T> C::* member, Text help) {
     using Items = std::vector<T>;
     const ListAccess access{
         [](void* items, std::size_t count) { *static_cast<Items*>(items) = Items(count); },
@@ -399,7 +397,7 @@ class Fields : public FieldList {
 
   /// An enum whose values 0, 1, … are written as these words.
   template <class E, std::size_t N>
-  FieldRefinement word(std::string_view name, E C::*member, const std::string_view (&words)[N], Text help) {
+  FieldRefinement word(std::string_view name, E C::* member, const std::string_view (&words)[N], Text help) {
     static_assert(std::is_enum_v<E>);
     return add_word(shape_of<std::underlying_type_t<E>>, name, offset_of(member), words, help);
   }
@@ -407,7 +405,7 @@ class Fields : public FieldList {
  private:
   /// Looks for the member in room for a C: a C itself need not have a default.
   template <class T>
-  static std::size_t offset_of(T C::*member) {
+  static std::size_t offset_of(T C::* member) {
     alignas(C) const std::byte room[sizeof(C)]{};
     const auto* const found = &reinterpret_cast<const char&>(reinterpret_cast<const C*>(room)->*member);
     return static_cast<std::size_t>(found - reinterpret_cast<const char*>(room));

@@ -64,7 +64,7 @@ namespace verb_reading {
 /// "heartbeat.timeout": a layer's name and a name within it.
 template <class Item>
 std::optional<std::pair<std::string, std::string>> layer_and_name(const StepReading& at,
-                                                                  std::vector<Item> ProtocolInfo::*items) {
+                                                                  std::vector<Item> ProtocolInfo::* items) {
   const auto text = at.reading.read_text(at.value);
   if (!text || !at.reading.stacks_known) return {};
   const auto dot = text->find('.');

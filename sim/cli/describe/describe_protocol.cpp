@@ -95,12 +95,11 @@ std::string protocol_page(const ProtocolInfo& p, Language language) {
   page += section(sentence::describe_parameters,
                   field_table(p.parameters, population->config(0), language, chosen), language);
   page += program_sections(p, language);
-  page += section(kDescribeGuarantees,
-                  rows_of(p.guarantees,
-                          [&](const Guarantee& g) {
-                            return std::vector<std::string>{std::string(g.name), in(g.says)};
-                          }),
-                  language);
+  page += section(
+      kDescribeGuarantees,
+      rows_of(p.guarantees,
+              [&](const Guarantee& g) { return std::vector<std::string>{std::string(g.name), in(g.says)}; }),
+      language);
   page +=
       section({"Invariants, judged in every scenario", "Invariantes, que se evalúan en todos los escenarios"},
               rows_of(p.invariants,
@@ -121,13 +120,13 @@ std::string protocol_page(const ProtocolInfo& p, Language language) {
                             return std::vector<std::string>{called(o.name, o.spanish, language), in(o.help)};
                           }),
                   language);
-  page += section(
-      kDescribeViews,
-      rows_of(p.views,
-              [&](const ViewInfo& v) {
-                return std::vector<std::string>{v.name, in(kind_text(v.kind)), column_names(v), in(v.help)};
-              }),
-      language);
+  page += section(kDescribeViews,
+                  rows_of(p.views,
+                          [&](const ViewInfo& v) {
+                            return std::vector<std::string>{v.name, in(kind_text(v.kind)), column_names(v),
+                                                            in(v.help)};
+                          }),
+                  language);
   page += section(kDescribeMarks,
                   rows_of(p.marks,
                           [&](const MarkInfo& m) {
@@ -150,20 +149,20 @@ std::string protocol_page(const ProtocolInfo& p, Language language) {
   page += section(kDescribeUses, services(p.uses), language);
   page += section(kDescribeServes, port_rows(p.serves, language), language);
   page += section(kDescribeCalls, port_rows(p.calls, language), language);
-  page += section(
-      kDescribeMeasures,
-      rows_of(p.measures,
-              [&](const Measure& m) {
-                return std::vector<std::string>{std::string(m.name), std::string(m.says.in(language))};
-              }),
-      language);
-  page += section(
-      kDescribeTotals,
-      rows_of(p.totals,
-              [&](const Total& t) {
-                return std::vector<std::string>{std::string(t.name), std::string(t.says.in(language))};
-              }),
-      language);
+  page += section(kDescribeMeasures,
+                  rows_of(p.measures,
+                          [&](const Measure& m) {
+                            return std::vector<std::string>{std::string(m.name),
+                                                            std::string(m.says.in(language))};
+                          }),
+                  language);
+  page += section(kDescribeTotals,
+                  rows_of(p.totals,
+                          [&](const Total& t) {
+                            return std::vector<std::string>{std::string(t.name),
+                                                            std::string(t.says.in(language))};
+                          }),
+                  language);
   page += comparison_sections(p, language);
   if (!p.operations.empty())
     page += section(kDescribeOperations, "  " + p.history + ": " + names_of(p.operations) + "\n", language);

@@ -135,7 +135,8 @@ struct Beam : erlang_node::Service {
   static void on_indication(Ctx& ctx, const k8s::HealthProbe& probe);
   /// Gives the message to the part that has a function for it.
   template <class M>
-  requires(!is_in<M, List<ClaimName, NameTaken>>) void on_message(Ctx& ctx, NodeId from, const M& message) {
+    requires(!is_in<M, List<ClaimName, NameTaken>>)
+  void on_message(Ctx& ctx, NodeId from, const M& message) {
     const Runtime node{ctx, distribution_};
     if constexpr (requires { distribution_.on(ctx, from, message); }) distribution_.on(ctx, from, message);
     else if (!accepts(ctx, from)) return;

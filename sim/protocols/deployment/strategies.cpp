@@ -48,6 +48,7 @@ void Controller::scale(Ctx& ctx, std::uint32_t replicas) {
 void Controller::share_out(Ctx& ctx, Totals most) {
   ReplicaSet fresh{durable.wanted.version};
   std::vector<ReplicaSet*> sets;
+  sets.reserve(durable.replica_sets.size() + 1);
   for (ReplicaSet& set : durable.replica_sets) sets.push_back(set.version == fresh.version ? &fresh : &set);
   if (std::ranges::count(sets, &fresh) == 0) sets.push_back(&fresh);
   fresh.size = pods_of(fresh.version);
