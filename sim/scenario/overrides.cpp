@@ -6,6 +6,7 @@
 #include "sim/node/population.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/scenario/params.hpp"
+#include "sim/scenario/program_defaults.hpp"
 #include "sim/scenario/sentences.hpp"
 #include "sim/scenario/title.hpp"
 
@@ -116,28 +117,6 @@ Json& parameters_of(Json& entry) {
     put(entry, name, std::move(parameters), at);
   }
   return entry.members().front().value;
-}
-
-struct ParameterName {
-  std::string protocol, parameter;
-};
-
-/// The alternative that a parameter of a shipped protocol has by default. Empty if it is no choice.
-/// The layer's `parameters` may select the defaults of a real program.
-std::string default_choice(const ParameterName& name, const Json& parameters) {
-  const auto protocol = make_registry().find(name.protocol);
-  if (protocol == nullptr) return {};
-  const auto field = std::ranges::find(protocol->parameters, name.parameter, &FieldInfo::name);
-  if (field == protocol->parameters.end() || field->choices.empty() || field->required) return {};
-  for (const FieldInfo& selector : protocol->parameters)
-    for (const ProgramDefault& one : selector.program_defaults) {
-      const Json* const program = parameters.find(selector.name);
-      if (program != nullptr && program->is_string() && program->text() == one.program &&
-          one.parameter == name.parameter)
-        return std::string(one.value);
-    }
-  const FieldValue value = field->get(protocol->make({1, name.protocol, NodeId{0}, 1, {}})->config(0));
-  return field->choices[std::get<std::shared_ptr<const ChosenValue>>(value)->alternative].name;
 }
 
 /// One setting and whoever made it: a flag, or a line of a variant.

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/node/registry.hpp"
 #include "sim/scenario/overrides.hpp"
 
 namespace netsplit {
@@ -55,6 +56,22 @@ FieldValue with_program_defaults(Reading& reading, const StackEntry& entry, std:
   add_missing_defaults(reading, selected_defaults(entry), field.name + ".",
                        field.choices[completed.alternative].fields, completed.fields);
   return std::make_shared<const ChosenValue>(std::move(completed));
+}
+
+std::string default_choice(const ParameterName& name, const Json& parameters) {
+  const auto protocol = make_registry().find(name.protocol);
+  if (protocol == nullptr) return {};
+  const auto field = std::ranges::find(protocol->parameters, name.parameter, &FieldInfo::name);
+  if (field == protocol->parameters.end() || field->choices.empty() || field->required) return {};
+  for (const FieldInfo& selector : protocol->parameters)
+    for (const ProgramDefault& one : selector.program_defaults) {
+      const Json* const program = parameters.find(selector.name);
+      if (program != nullptr && program->is_string() && program->text() == one.program &&
+          one.parameter == name.parameter)
+        return std::string(one.value);
+    }
+  const FieldValue value = field->get(protocol->make({1, name.protocol, NodeId{0}, 1, {}})->config(0));
+  return field->choices[std::get<std::shared_ptr<const ChosenValue>>(value)->alternative].name;
 }
 
 }  // namespace netsplit

@@ -2,6 +2,7 @@
 // Gives a layer the defaults of the real program that its parameter `like` selects.
 
 #include <cstddef>
+#include <string>
 
 #include "sim/scenario/reading.hpp"
 
@@ -15,5 +16,13 @@ void add_program_defaults(Reading& reading, StackEntry& entry);
 /// defaults for the fields that it omits.
 FieldValue with_program_defaults(Reading& reading, const StackEntry& entry, std::size_t parameter,
                                  FieldValue value);
+
+struct ParameterName {
+  std::string protocol, parameter;
+};
+
+/// The alternative that a parameter of a shipped protocol has by default. Empty if it is no choice.
+/// The layer's `parameters` may select the defaults of a real program.
+std::string default_choice(const ParameterName& name, const Json& parameters);
 
 }  // namespace netsplit
