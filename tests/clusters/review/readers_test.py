@@ -247,7 +247,7 @@ class Pekko(unittest.TestCase):
     def test_the_verdict_names_the_hunted_cuts_beside_the_shared_fault(self):
         verdict = self.answer("review forty.conf --nodes 4 --longest-pause 40s")["answer"]
         self.assertIn("most pods are cut off and evicted", verdict)
-        self.assertIn("2 network cuts", verdict)
+        self.assertRegex(verdict, r"the links between .* fail for .* after that begins, the links between .* fail for")
 
     def test_a_fix_names_its_restart_and_the_split_brain_that_it_adds(self):
         quorum = "-Dpekko.cluster.split-brain-resolver."
