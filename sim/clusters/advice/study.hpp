@@ -131,6 +131,11 @@ inline constexpr std::string_view kPostgres = "postgres", kRepmgr = "repmgr", kR
 inline constexpr std::string_view kErlang = "erlang";
 inline constexpr std::string_view kDatabases[] = {kPostgres, kRepmgr, kRedis};
 
+/// Sentences about settings that fail without any fault: the failure with its reason, and its fix.
+struct Correction {
+  UserText failure, fix;
+};
+
 struct Study {
   /// "shop: 9 members in 3 zones (3+3+3), 12 during a rollout"
   UserText title;
@@ -170,6 +175,9 @@ struct Study {
   config::FieldNames names{};
   /// The machines of a database. Empty if an earlier release made the runs.
   config::Hosts hosts{};
+  /// Only for a review of settings that fail without any fault. The runs have corrected settings. A plan does
+  /// not store it.
+  std::optional<Correction> correction{};
 
   /// The fault of a trial.
   const Fault& fault_of(TrialIndex trial) const { return faults[trials[trial].fault]; }

@@ -3,6 +3,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <optional>
+#include <string>
+#include <utility>
 
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/database/database.hpp"
@@ -34,6 +37,40 @@ constexpr Text kPrimaryIsThere{
     "En las ejecuciones, el primario está en esa máquina. Si está en otra, un corte puede causar un relevo y perder escrituras."};
 constexpr Text kOfWrapper{"If these files belong to a chart, an operator or a template, {}.",
                           "Si estos archivos son de un chart, un operador o una plantilla, {}."};
+constexpr Text kNeverWrites{
+    "Your cluster accepts no write, even without a fault: min-replicas-to-write is {0}, but with {1} servers the primary has only {2} {2:replica|replicas}.",
+    "Su clúster no acepta ninguna escritura, ni siquiera sin fallos: min-replicas-to-write vale {0}, pero con {1} servidores el primario solo tiene {2} {2:réplica|réplicas}."},
+    kFewerReplicas{"{} Otherwise, set min-replicas-to-write to {}.",
+                   "{} Si no, ponga min-replicas-to-write a {}."},
+    kMoreServers{"If you have more servers, or can add some, review that cluster",
+                 "Si tiene más servidores, o puede añadirlos, revise ese clúster"};
+
+constexpr const char *kReplicasToWrite = "primary-replica.min-replicas-to-write",
+                     *kLagOfReplicas = "primary-replica.min-replicas-max-lag";
+
+/// The settings of the runs. They are the user's own, unless there is a correction.
+struct TestedSettings {
+  config::Parameters parameters;
+  std::optional<advice::Correction> correction{};
+};
+
+/// Replaces a min-replicas-to-write that the healthy cluster cannot meet, because its runs would blame each
+/// fault for the outage. Patroni has no such value: it waits for at most the replicas that it has, or for
+/// one.
+TestedSettings tested_settings(config::Parameters own, const advice::Cluster& cluster,
+                               const config::FieldNames& names) {
+  const std::size_t servers = cluster.size();
+  // A lag of 0 turns the check off.
+  if (!own.values.contains(kReplicasToWrite) || own.seconds(kLagOfReplicas, 1) == 0 ||
+      own.number(kReplicasToWrite) < static_cast<double>(servers))
+    return {std::move(own)};
+  // With half of the servers as replicas, the primary is in a majority.
+  const std::string written = std::exchange(own.values[kReplicasToWrite], fmt::to_string(servers / 2));
+  return {std::move(own),
+          advice::Correction{
+              say(kNeverWrites, written, servers, servers - 1),
+              say(kFewerReplicas, names.sentence(say(kMoreServers), config::Field::nodes), servers / 2)}};
+}
 
 Finding database_finding(const advice::Assessment& own) {
   if (own.unsafe)
@@ -54,10 +91,11 @@ Review concluded(Review review, const std::shared_ptr<Examination>& examination,
   const advice::Advice& advice = examination->advice = search.advice();
   review.examination = examination;
   review.runs = advice.search_runs;
-  review.finding = database_finding(advice.rows[advice::kOwnRow]);
+  const bool is_corrected = advice.study.correction.has_value();
+  review.finding = is_corrected ? Finding::warned : database_finding(advice.rows[advice::kOwnRow]);
   review.fails_strictly =
       advice.rows[advice::kOwnRow].single_point || !advice.rows[advice::kOwnRow].missed.empty();
-  if (advice.focus != advice::kOwnRow)
+  if (advice.focus != advice::kOwnRow || is_corrected)
     review.fix = config::Parameters{.values = advice.rows[advice.focus].candidate.settings};
   describe_runs(*examination, review);
   review.assumed = review.settings.assumed;
@@ -118,16 +156,19 @@ class ReviewedDatabase final : public ReviewedSystem {
     add_facts_of_files(campaign.request, campaign.cluster, review);
     config::Values& own = review.settings.parameters.values;
     if (own.erase(config::kLocation) > 0) own.merge(advice::locations_in(campaign.cluster));
-    const auto examination = std::make_shared<Examination>(
-        Examination{prepare_review(review.settings.parameters, campaign, registry)});
-    const advice::Study study = study_in(examination->prepared, campaign.request.names);
+    const TestedSettings tested =
+        tested_settings(review.settings.parameters, campaign.cluster, campaign.request.names);
+    const auto examination =
+        std::make_shared<Examination>(Examination{prepare_review(tested.parameters, campaign, registry)});
+    advice::Study study = study_in(examination->prepared, campaign.request.names);
+    study.correction = tested.correction;
     const auto search = std::make_shared<advice::Search>(
         study, examination->prepared, registry,
         advice::SearchOptions{.keeps_rows = options.is_exhaustive,
                               .is_exhaustive = options.is_exhaustive,
                               .purpose = advice::Purpose::review,
                               .defaults = version_of(own),
-                              .changes = advice::database_changes(own, study)});
+                              .changes = advice::database_changes(tested.parameters.values, study)});
     return {search, [review, examination, search, cluster = campaign.cluster, &options]() mutable {
               finish_search(*search, options);
               return concluded(std::move(review), examination, *search, cluster);

@@ -39,6 +39,8 @@ constexpr Text kNoVerdict{
                 "Si sabe que {0:esta clave no cambia|estas claves no cambian} el resultado, {1}."},
     kWithOtherKeys{"The rest of this answer leaves {0:that key|those keys} out.",
                    "El resto de esta respuesta no tiene en cuenta {0:esa clave|esas claves}."};
+constexpr Text kWithCorrection{"The rest of this answer describes the cluster with that value.",
+                               "El resto de esta respuesta describe el clúster con ese valor."};
 constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"};
 constexpr Text kChangeLines{"Change {}", "Cambie {}"},
     kChangeAndAdd{"Change {}, and add the other keys", "Cambie {} y añada las demás claves"},
@@ -220,16 +222,19 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
   const auto hunted =
       std::ranges::find_if(review.risks, [](const Risk& risk) { return risk.is_hunted && risk.is_unsafe; });
   const bool has_cuts = hunted != review.risks.end();
-  advice::Page page =
-      advice::page_of(examination.advice, examination.prepared, program, language,
-                      {fix_to_row, !review.settings.unread.empty() || review.finding == Finding::not_read,
-                       has_cuts ? hunted->title : UserText{}});
+  const std::optional<advice::Correction>& correction = examination.advice.study.correction;
+  const bool is_unsure = !review.settings.unread.empty() || review.finding == Finding::not_read || correction;
+  advice::Page page = advice::page_of(examination.advice, examination.prepared, program, language,
+                                      {fix_to_row, is_unsure, has_cuts ? hunted->title : UserText{}});
   if (has_cuts) page.watch = watch_command(*hunted, program);
   if (review.fix && page.is_choice)
     page.remedy_fixes.insert(page.remedy_fixes.begin(), remedy_fix(*review.fix, review.settings, language));
   else if (review.fix) page.fix = main_fix(*review.fix, review.settings, language);
   if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
   system_of(review.settings.product).amend(review, page);
+  if (correction)
+    qualify_verdict(correction->failure.in(language), {correction->fix.in(language)},
+                    format(language, kWithCorrection), page);
   // The layout that the files show is often the reason for a single point of failure.
   for (const UserText& remark : review.remarks)
     if (review.finding == Finding::single_point) page.leads.push_back(remark.in(language));

@@ -218,6 +218,7 @@ std::string first_verdict(const Advice& advice, Language language) {
           "Primer resultado: de momento, sus ajustes superan las pruebas. El veredicto necesita más ejecuciones."};
   INVARIANT(advice.is_review(), "only a review has a first verdict");
   if (!rules_of(advice.study).has_resolver) return "";
+  if (const auto& correction = advice.study.correction) return correction->failure.in(language);
   const Wording words(advice, language);
   const Assessment& own = advice.rows[kOwnRow];
   const MainHarms harms = main_harms(advice, kOwnRow);
