@@ -60,6 +60,12 @@ bool is_met_by_trouble(const Absence::Share& share) {
   }
 }
 
+bool is_mark_without_node(const Record& r, const Blueprint& blueprint) {
+  return r.kind == RecordKind::mark &&
+         std::ranges::count(blueprint.protocols[r.layer.index()]->marks[r.index].fields, FieldType::node,
+                            &FieldInfo::type) == 0;
+}
+
 /// A time during which a fault kept one node from hearing another.
 struct Obstacle {
   FaultId fault;
@@ -323,16 +329,25 @@ Reason Story::reason_of_silence(const Record& r) const {
   if (r.because != nullptr && r.because->says.empty()) reason.others = faults_of_causes(r);
   std::vector<FaultId> direct;
   add_takers(direct, *reason.absence);
-  for (std::size_t i = 0; i + 1 < missing_.size(); ++i)
-    if (missing_[i].layer == last.layer) add_takers(reason.others, look_up(missing_[i]));
+  const auto has_direct = [&](const std::vector<FaultId>& faults) {
+    return std::ranges::find_first_of(faults, direct) != faults.end();
+  };
+  // If the mark is about no single node, the other silent nodes are no routes. Each of them counts by itself.
+  const bool are_routes = !is_mark_without_node(r, simulation_.blueprint());
+  std::vector<FaultId> independent;
+  for (std::size_t i = 0; i + 1 < missing_.size(); ++i) {
+    if (missing_[i].layer != last.layer) continue;
+    std::vector<FaultId> takers;
+    add_takers(takers, look_up(missing_[i]));
+    add_faults(reason.others, takers);
+    if (!are_routes && !has_direct(takers)) add_faults(independent, takers);
+  }
   // The other routes ended at a node that had stopped in the meantime.
   if (reason.others.empty() && missing_.size() > 1)
     if (const Trouble* stopped = trouble_of(last.from, last.since, last.time))
       add_fault(reason.others, stopped->by);
   // A fault that blocks other routes too, as a split does, needs no help.
-  if (std::find_first_of(direct.begin(), direct.end(), reason.others.begin(), reason.others.end()) !=
-      direct.end())
-    reason.others.clear();
+  if (has_direct(reason.others)) reason.others = std::move(independent);
   return reason;
 }
 

@@ -112,6 +112,23 @@ TEST_CASE("reasons name the faults that made the difference, in a few drawn scen
   CHECK(score.share() >= 0.95);
 }
 
+/// Checks that the marks of that kind have right reasons in a drawn scenario. Requires such a mark.
+void check_reasons(std::uint64_t number, std::string_view name) {
+  const Counterfactuals runs(test::simulation_from(drawn_scenario(number)));
+  const Blueprint& blueprint = runs.simulation().blueprint();
+  Score score;
+  for (const ToldMark& mark : runs.story().marks())
+    if (blueprint.protocols[mark.layer.index()]->marks[mark.index].name == name)
+      runs.judge(mark, std::to_string(number), score);
+  CHECK(score.wrong == std::vector<std::string>{});
+  CHECK(score.right > 0);
+}
+
+TEST_CASE("a primary that lacks replicas names the fault of each absent one") {
+  // A cut has taken one replica, and a split takes the others.
+  check_reasons(1023, "lacks-replicas");
+}
+
 /// Prints the share and each wrong reason: `netsplit_tests "[.blame-search]"`. NETSPLIT_BLAME_RUNS sets how
 /// many scenarios; with NETSPLIT_BLAME_SHOW=N it prints scenario N instead.
 TEST_CASE("reasons name the faults that made the difference, in many drawn scenarios", "[.blame-search]") {

@@ -7,6 +7,17 @@
 #include <utility>
 
 namespace netsplit::primary_replica {
+namespace {
+
+/// Any of the absent replicas could have helped, so each one is a reason. The one that was lost last is the
+/// main reason. Requires such a replica.
+void miss_lost_standbys(Context<PrimaryReplica>& ctx, const Primary& own) {
+  for (const auto& [replica, heard] : own.absent)
+    if (replica != own.lost_standby) ctx.missing(replica, heard);
+  ctx.missing(own.lost_standby, own.lost_heard);
+}
+
+}  // namespace
 
 static_assert(Protocol<PrimaryReplica>);
 
@@ -88,7 +99,7 @@ bool PrimaryReplica::has_good_replicas(Ctx& ctx, Primary& own) {
   const bool lacks =
       std::cmp_less(std::ranges::count_if(own.standbys, is_good), config.min_replicas_to_write);
   if (!std::exchange(own.refuses_writes, lacks) && lacks) {
-    if (own.lost_standby != kNobody) ctx.missing(own.lost_standby, own.lost_heard);
+    if (own.lost_standby != kNobody) miss_lost_standbys(ctx, own);
     for (const auto& replica : own.standbys)
       if (!is_good(replica)) ctx.missing(replica.first, replica.second.heard);
     ctx.mark(RefusesWrites{});
@@ -190,7 +201,7 @@ void PrimaryReplica::tell_lack(Ctx& ctx, Primary& own) {
   if (lacks && !own.lacks_replicas && !own.waiting.empty()) {
     own.lacks_replicas = true;
     Because because;
-    if (own.lost_standby != kNobody) ctx.missing(own.lost_standby, own.lost_heard);
+    if (own.lost_standby != kNobody) miss_lost_standbys(ctx, own);
     else if (own.since != kNoEvent) because.causes.push_back(own.since);
     ctx.mark(LacksReplicas{own.standbys.size(), needed}, because);
     ctx.wrote(kReplicas);
@@ -220,8 +231,7 @@ void PrimaryReplica::stop_waiting_if_late(Ctx& ctx) {
     }
   } else if (ctx.now() - own.waiting.front().since >= semi->timeout) {
     own.waits = false;
-    if (std::exchange(own.lacks_replicas, false) && own.lost_standby != kNobody)
-      ctx.missing(own.lost_standby, own.lost_heard);
+    if (std::exchange(own.lacks_replicas, false) && own.lost_standby != kNobody) miss_lost_standbys(ctx, own);
     else if (!own.standbys.empty()) ctx.missing(own.standbys.begin()->first, own.waiting.front().since);
     ctx.mark(FellBack{own.waiting.size()});
     ctx.wrote(kReplicas);

@@ -53,6 +53,8 @@ struct Primary {
   /// The replica whose connection ended last, or kNobody, and when it was last heard.
   NodeId lost_standby = kNobody;
   LocalTime lost_heard{};
+  /// When each replica was last heard whose connection has ended, and has not been replaced.
+  std::map<NodeId, LocalTime> absent{};
   /// It has marked that too few replicas are connected, or that it refuses writes for lack of them.
   bool lacks_replicas = false, refuses_writes = false;
   /// Semi-synchronous: it waits for replicas. False after a timeout, until they have caught up.

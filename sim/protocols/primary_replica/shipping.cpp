@@ -75,7 +75,7 @@ void PrimaryReplica::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd wh
   if (const auto lost = connected != nullptr ? connected->extract(peer) : Standbys::node_type{};
       lost && primary() != nullptr) {
     primary()->lost_standby = peer;
-    primary()->lost_heard = lost.mapped().heard;
+    primary()->lost_heard = primary()->absent[peer] = lost.mapped().heard;
     advance(ctx, *primary());
   }
   if (state() == admin::State::stopping) finish_halt(ctx);
@@ -122,6 +122,7 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const StartStreaming& sta
   const Index agreed = durable.log.agrees_with(start.runs).value_or(Index{});
   if (has_expired(ctx, agreed)) return ctx.send(from, Expired{flushed().value - agreed.value}, kLogLane);
   primary()->standbys[from] = {agreed, Index{}, flushed(), ctx.now()};
+  primary()->absent.erase(from);
   ship(ctx, from, agreed);
 }
 
