@@ -7,6 +7,7 @@
 
 #include "sim/base/because.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/story/mark_sentence.hpp"
 #include "sim/story/story.hpp"
 #include "sim/story/subjects.hpp"
 
@@ -51,7 +52,117 @@ bool is_like_or_after(const Record& r, const ToldMark& mark, const Blueprint& bl
   return mark.index == r.index || marks[mark.index].comes_of == marks[r.index].name;
 }
 
+/// The fault with whose end the trouble ended.
+FaultId last_holder(const Story& story, const Trouble& trouble) {
+  const std::vector<FaultId> later = story.others_behind(trouble, kForever);
+  return later.empty() ? trouble.by : later.back();
+}
+
+/// The fault that had kept away what its sender sent before: it took the message before this one, or had
+/// stopped the sender. kNoFault if none has since then.
+FaultId last_obstacle(const Story& story, const SentMessage& heard, SimTime since) {
+  const Trouble* const away = story.trouble_of(heard.from, since, heard.sent);
+  FaultId taken_by = kNoFault;
+  SimTime taken{};
+  story.messages().look_back(heard.from, heard.to, heard.port, [&](const SentMessage& m) {
+    if (m.sent >= heard.sent) return true;
+    if (m.sent >= since && m.fate != SentMessage::Fate::delivered) {
+      taken_by = m.fault;
+      taken = m.sent;
+    }
+    return false;
+  });
+  if (taken_by != kNoFault && (away == nullptr || away->end < taken)) return taken_by;
+  return away == nullptr ? kNoFault : last_holder(story, *away);
+}
+
+/// The crash of its sender, if this is the first message of its kind that has arrived from the new instance.
+FaultId restart_behind(const Story& story, const SentMessage& heard) {
+  const Trouble* const crash = story.trouble_of(heard.from, kStart, heard.sent, Trouble::Kind::crashed);
+  if (crash == nullptr) return kNoFault;
+  bool is_first = true;
+  story.messages().look_back(heard.from, heard.to, heard.port, [&](const SentMessage& m) {
+    if (m.sent < crash->end) return false;
+    is_first = m.sent >= heard.sent || m.index != heard.index || m.fate != SentMessage::Fate::delivered;
+    return is_first;
+  });
+  return is_first ? last_holder(story, *crash) : kNoFault;
+}
+
+/// The crash of the mark's node, if the new instance begins by repeating the first mark that the node made in
+/// that layer, as when it joins again. Otherwise kNoFault. O(marks) for a node that has crashed.
+FaultId restart_repeated_by(const Story& story, const ToldMark& mark) {
+  const Trouble* const crash = story.trouble_of(mark.node, kStart, mark.time, Trouble::Kind::crashed);
+  if (crash == nullptr) return kNoFault;
+  const auto is_own = [&](const ToldMark& m) { return m.node == mark.node && m.layer == mark.layer; };
+  const auto& marks = story.marks();
+  const auto last = std::find_if(marks.rbegin(), marks.rend(), is_own);
+  if (last == marks.rend() || last->time > crash->begin) return kNoFault;
+  return std::ranges::find_if(marks, is_own)->index == mark.index ? last_holder(story, *crash) : kNoFault;
+}
+
 }  // namespace
+
+void Story::add_mark(const Record& r) {
+  ++marks_told_;
+  if (marks_.size() >= limits_.marks) return;
+  ToldMark mark{.time = r.time,
+                .event = event_,
+                .node = r.node,
+                .layer = r.layer,
+                .index = r.index,
+                .fields = names_.fields(r),
+                .id = MarkId{r.about},
+                .behind = position_of(r.behind)};
+  // A reason may name fields of its mark, as {indirect}.
+  if (r.because != nullptr) mark.because = filled(r.because->says, mark, simulation_.blueprint());
+  if (detail_) {
+    const Reason seen = reason_for(r);
+    // A silence stays the reason, unless the author gives a sentence of their own.
+    const bool has_causes = r.because != nullptr && !(seen.absence && r.because->says.empty());
+    mark.reason = has_causes ? reason_among(r, seen) : seen;
+    if (mark.reason.mark != SentMessage::kNoMark) mark.reason.mark = mark_about(r, mark.reason.mark);
+    if (mark.reason.kind == Reason::Kind::message || r.because == nullptr || r.because->causes.empty())
+      follow_declared(r, mark.reason);
+    const std::uint32_t begun = begun_by(r);
+    if (begun != SentMessage::kNoMark && mark.reason.message && mark.reason.fault == kNoFault) {
+      // It is over because the obstacle is gone.
+      mark.reason.fault = last_obstacle(*this, *mark.reason.message, marks_[begun].time);
+      if (mark.reason.mark == SentMessage::kNoMark && mark.reason.fault == kNoFault) mark.reason.mark = begun;
+    }
+    // A restarted node repeats its request to join until one arrives.
+    if (mark.reason.kind == Reason::Kind::message && mark.reason.mark == SentMessage::kNoMark &&
+        mark.reason.fault == kNoFault)
+      mark.reason.fault = restart_behind(*this, *mark.reason.message);
+    mark.faults = faults_of(mark.reason);
+    if (has_causes) {
+      add_faults(mark.faults, faults_of_causes(r));
+      Reason declared;
+      follow_declared(r, declared);
+      add_faults(mark.faults, faults_of(declared));
+    }
+    // The given causes may lead nowhere, while the message at hand is the first of a restarted node.
+    if (mark.faults.empty() && seen.kind == Reason::Kind::message && seen.mark == SentMessage::kNoMark)
+      add_fault(mark.faults, restart_behind(*this, *seen.message));
+    // They may also end at a message of unknown origin, while a mark of this node has set the timer.
+    if (seen.absence || (mark.faults.empty() && seen.kind == Reason::Kind::timer))
+      add_faults(mark.faults, faults_of(seen));
+    if (mark.faults.empty() && seen.kind == Reason::Kind::message)
+      add_fault(mark.faults, restart_repeated_by(*this, mark));
+    if (mark.reason.absence) add_further_reasons(r, mark);
+    if (begun != SentMessage::kNoMark) {
+      add_faults(mark.faults, marks_[begun].faults);
+      marks_[begun].ended = r.time;
+    }
+    reach(mark.faults, r.node);
+  }
+  const auto position = static_cast<std::uint32_t>(marks_.size());
+  position_of_mark_.emplace(r.about, position);
+  marks_.push_back(std::move(mark));
+  if (detail_) mark_of_event_[event_] = position;
+  // The next mark of this layer must name what it misses itself.
+  std::erase_if(missing_, [&](const Missing& m) { return m.layer == r.layer; });
+}
 
 /// What a node sends follows from what it marked in this event or, if it marked nothing, from what brought
 /// the event about.

@@ -129,6 +129,16 @@ TEST_CASE("a primary that lacks replicas names the fault of each absent one") {
   check_reasons(1023, "lacks-replicas");
 }
 
+TEST_CASE("a member that joins again names its crash") {
+  // Its first request only downs its former instance.
+  check_reasons(1934, "joined");
+}
+
+TEST_CASE("a singleton that starts after the removal margin names the fault behind the removal") {
+  // Its node has learnt from gossip that the former oldest member was downed.
+  check_reasons(1918, "starts");
+}
+
 /// Prints the share and each wrong reason: `netsplit_tests "[.blame-search]"`. NETSPLIT_BLAME_RUNS sets how
 /// many scenarios; with NETSPLIT_BLAME_SHOW=N it prints scenario N instead.
 TEST_CASE("reasons name the faults that made the difference, in many drawn scenarios", "[.blame-search]") {
