@@ -88,9 +88,9 @@ bool Swim::is_newer(const Ctx& ctx, const Update& news, const Update& known) con
 }
 
 std::size_t Swim::known_members(const Ctx& ctx) const {
-  const auto is_remembered = [&](const auto& removed) {
-    return ctx.config().like == Program::memberlist && !is_forgotten(ctx, removed.first);
-  };
+  if (ctx.config().like != Program::memberlist) return order_.size() + 1;
+  const LocalTime earliest = ctx.now() - ctx.config().gossip_to_the_dead_time;
+  const auto is_remembered = [&](const auto& removed) { return removed.second >= earliest; };
   return order_.size() + 1 + static_cast<std::size_t>(std::ranges::count_if(removed_, is_remembered));
 }
 
@@ -124,8 +124,11 @@ void Swim::report(Ctx& ctx, NodeId member) {
 
 std::vector<Update> Swim::news_for(Ctx& ctx, NodeId to) {
   const std::size_t most = ctx.config().updates_per_message;
-  if (ctx.config().like == Program::memberlist)
+  if (ctx.config().like == Program::memberlist) {
+    // Counting the members takes O(removed), and most messages carry no news.
+    if (buffer_.size() == 0) return {};
     return buffer_.take(most, retransmit_limit(ctx.config().lambda, known_members(ctx)));
+  }
   const std::uint32_t times = times_passed_on(ctx.config().lambda, order_.size() + 1);
   const Update known = known_[to];
   // Whoever is off the list is not told in any round: so it is told in each message to it.
