@@ -109,8 +109,7 @@ void LoadBalancer::check(Ctx& ctx, std::size_t place) {
       checks->kind == CheckKind::connect && checks->operation.empty() && target != ctx.self();
   const auto to_connect = check_connect_limit(ctx.config());
   const auto send = [&](const auto& message) {
-    return connections_.send(ctx, ctx.config().transport, target, message,
-                             to_connect ? serving::kTcpToKernel : kLinuxTcp);
+    return send_to(ctx, target, message, to_connect.has_value());
   };
   if (health.only_connects) health.check_ticket = connections_.connect(ctx, target, next_);
   else if (checks->operation.empty())

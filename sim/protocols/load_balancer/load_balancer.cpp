@@ -148,10 +148,7 @@ void LoadBalancer::attempt(Ctx& ctx, Forwarded request, std::size_t place) {
   const bool again = request.again || request.retries > 0;
   const bool watches_connects =
       connect_timeout > Duration{0} || ctx.config().retry_on == FailureKind::connect;
-  const auto send = [&](const auto& message) {
-    return connections_.send(ctx, ctx.config().transport, target.node, message,
-                             watches_connects ? serving::kTcpToKernel : kLinuxTcp);
-  };
+  const auto send = [&](const auto& message) { return send_to(ctx, target.node, message, watches_connects); };
   request.ticket =
       request.visit
           ? send(visits::Visit{id, request.visit->wish, request.visit->cookies})

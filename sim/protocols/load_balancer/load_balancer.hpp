@@ -249,6 +249,13 @@ struct LoadBalancer {
   static Duration patience(Ctx& ctx, const Forwarded& request);
   /// Sends the request to that target.
   void attempt(Ctx& ctx, Forwarded request, std::size_t place);
+  /// Sends a request or a check. With `watches_connect`, a failed connect differs from a missing answer.
+  template <class Message>
+  serving::RequestConnections::Ticket send_to(Ctx& ctx, NodeId target, const Message& message,
+                                              bool watches_connect) {
+    return connections_.send(ctx, ctx.config().transport, target, message,
+                             watches_connect ? serving::kTcpToKernel : kLinuxTcp);
+  }
   void time_out(Ctx& ctx, std::uint64_t id);
 
   // retries.cpp
