@@ -49,6 +49,7 @@ void LoadBalancer::judge_passively(Ctx& ctx, const Forwarded& request, Ending en
   const std::size_t place = place_of(target);
   if (settings == nullptr || place == targets_.size() || targets_.size() == 1) return;
   PassiveRecord& record = health_[place].passive;
+  CHECK(record.failed <= record.checked, "each failure counts as a check");
   // An answer counts as a failure only if it is retried: ngx_http_upstream_test_next.
   const bool retries_answer =
       ctx.config().retry_on == FailureKind::answer &&
@@ -77,6 +78,8 @@ void LoadBalancer::judge_passively(Ctx& ctx, const Forwarded& request, Ending en
 void LoadBalancer::block(Ctx& ctx, std::size_t place, const PassiveChecks& settings) {
   PassiveRecord& record = health_[place].passive;
   const LocalTime end = whole_seconds(record.checked + settings.fail_timeout) + kClockStep;
+  CHECK(settings.blocks(record), "only a target that has reached max-fails is blocked");
+  CHECK(end > ctx.now(), "a block begins at a check, so it ends in the future");
   ctx.arm(Timer::fail_timeout, end - ctx.now(), targets_[place].node);
   if (!std::exchange(record.is_blocked, true)) count_up(ctx);
 }

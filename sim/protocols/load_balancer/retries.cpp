@@ -19,6 +19,7 @@ Duration turn_around(const LoadBalancer::Config& config) {
 }  // namespace
 
 bool LoadBalancer::retry(Ctx& ctx, Forwarded request, Ending ending) {
+  CHECK(ending.result != serving::Result::ok, "only a failed attempt is repeated");
   const Config& config = ctx.config();
   if (request.retries >= config.retries) return false;
   if (ending.failure > config.retry_on) {
@@ -50,7 +51,10 @@ bool LoadBalancer::retry(Ctx& ctx, Forwarded request, Ending ending) {
 }
 
 void LoadBalancer::retry_after_wait(Ctx& ctx, std::uint64_t id) {
-  Forwarded request = std::move(waiting_.extract(id).mapped());
+  const auto waiting = waiting_.extract(id);
+  CHECK(!waiting.empty(), "a request waits for as long as its retry timer runs");
+  Forwarded request = std::move(waiting.mapped());
+  CHECK(request.retries > 0, "a retry is counted before its wait");
   const std::size_t place = place_of(request.target);
   if (ctx.config().redispatch || place == targets_.size()) forward(ctx, std::move(request));
   else attempt(ctx, std::move(request), place);
