@@ -223,7 +223,7 @@ WhyChain why_begun(const Simulation& simulation, const Story& story, std::size_t
       add_lost_witness(simulation, story, witness.time, to_blame, chain);
       return chain;
     }
-    if (holders.size() >= 2) add_other_holder(simulation, story, holders, witness.time, to_blame, chain);
+    if (holders.size() >= 2) add_other_holder(simulation, story, holders, witness.time, chain);
     if (!chain.steps.empty()) return chain;
   }
   if (judgement.verdict != Verdict::failed) return {};

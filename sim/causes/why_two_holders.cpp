@@ -40,7 +40,7 @@ NodeSet holders_of_one_thing(const Simulation& simulation, const Witness& witnes
 }
 
 void add_other_holder(const Simulation& simulation, const Story& story, const NodeSet& holders, SimTime until,
-                      const std::vector<FaultId>*, WhyChain& chain) {
+                      WhyChain& chain) {
   if (chain.mark == SentMessage::kNoMark) return;
   const Blueprint& blueprint = simulation.blueprint();
   const ToldMark& told = story.marks()[chain.mark];

@@ -11,8 +11,8 @@ namespace netsplit {
 NodeSet holders_of_one_thing(const Simulation& simulation, const Witness& witness);
 
 /// The chain explains how one of the `holders` got a role that only one may have. Adds a chain for another
-/// one. `to_blame` has no effect.
+/// one.
 void add_other_holder(const Simulation& simulation, const Story& story, const NodeSet& holders, SimTime until,
-                      const std::vector<FaultId>* to_blame, WhyChain& chain);
+                      WhyChain& chain);
 
 }  // namespace netsplit

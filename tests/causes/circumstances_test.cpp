@@ -143,7 +143,7 @@ TEST_CASE("two leaders: each one has its own chain") {
   const test::Told run(builder);
   REQUIRE(run.story.marks().size() == 2);
   WhyChain chain = why_mark(run.simulation, run.story, 1);
-  add_other_holder(run.simulation, run.story, {NodeId{0}, NodeId{2}}, kStart + 5s, nullptr, chain);
+  add_other_holder(run.simulation, run.story, {NodeId{0}, NodeId{2}}, kStart + 5s, chain);
   REQUIRE(chain.also.size() == 1);
   CHECK(chain.also.front().mark == 0);
   // The first node of a list is not replaced by a pronoun.
