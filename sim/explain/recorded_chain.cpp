@@ -70,17 +70,19 @@ std::optional<Turn> beginning_of_state(NodeId node, const std::string& state, Si
     for (const LaneLog::Change& change : story.lanes().changes(node))
       note(change.to == LaneState::on, change.at, change.event);
   } else if (story.graph() != nullptr) {
-    // The graph lacks the changes at the start, so go back from the state at the end of the run.
-    bool had_it = false;
+    // The graph lacks the state at the start. It is the opposite of the first change, or else that at the
+    // end.
+    bool has_it_at_end = false;
     causes::for_each_field(claim, [&](FieldRef field, NodeRange nodes) {
       if (is_it(field) && contains(nodes_of({nodes}), node) && simulation.nodes().is_up(node))
-        had_it = story.graph()->changes_until == kForever && simulation.read(node, field).number != 0;
+        has_it_at_end = story.graph()->changes_until == kForever && simulation.read(node, field).number != 0;
     });
-    for (auto change = story.graph()->changes.rbegin(); change != story.graph()->changes.rend(); ++change)
-      if (change->node == node && is_it(change->field)) had_it = !change->is_set;
-    note(had_it, kStart, kNoEvent);
-    for (const causes::StateChange& change : story.graph()->changes)
-      if (change.node == node && is_it(change.field)) note(change.is_set, change.time, change.event);
+    const std::vector<causes::StateChange>& changes = story.graph()->changes;
+    const auto is_own = [&](const causes::StateChange& one) { return one.node == node && is_it(one.field); };
+    const auto first = std::ranges::find_if(changes, is_own);
+    note(first == changes.end() ? has_it_at_end : !first->is_set, kStart, kNoEvent);
+    for (auto change = first; change != changes.end(); ++change)
+      if (is_own(*change)) note(change->is_set, change->time, change->event);
   }
   return turn;
 }
