@@ -37,7 +37,9 @@ enum class MetricRole : std::uint8_t {
   write_outage,   ///< no client got a write acknowledged
   response_time,  ///< from a client's request to its answer
   // Answers.
-  declined,  ///< requests with a regular negative answer, such as a lack of funds. They are no failure
+  declined,    ///< requests with a regular negative answer, such as a lack of funds. They are no failure
+  anomalies,   ///< stale, wrong or repeated results. Reports list them as harm, and `compare` as a cost
+  unanswered,  ///< requests that still wait at the end of the run
 };
 
 /// Harm implies that less is better.

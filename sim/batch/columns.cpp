@@ -152,10 +152,15 @@ bool varies(const MeasureEntry& entry, const Store& store, std::size_t first, st
   return false;
 }
 
+/// A setting can avoid failed requests at this price, so a table must show it beside them.
+bool is_client_cost(const MeasureMeaning& meaning) {
+  return meaning.role == MetricRole::anomalies || meaning.role == MetricRole::unanswered;
+}
+
 /// These columns do not take the place of others.
 bool is_extra(const MeasureMeaning& meaning) {
   return meaning.main || meaning.is_outage() || meaning.role == MetricRole::missing_writes ||
-         meaning.role == MetricRole::second_writer;
+         meaning.role == MetricRole::second_writer || is_client_cost(meaning);
 }
 
 /// A leader that is cut off or paused keeps its role, so the slowest detector has the least time without one.
@@ -366,6 +371,8 @@ std::vector<Column> default_columns(const Prepared& prepared, const Store& store
   // Then who was served.
   for (const MeasureEntry& entry : prepared.measures)
     if (entry.meaning.is(MeasureKind::invoked)) add(failed_column(entry.meaning.subject));
+  for (const MeasureEntry& entry : prepared.measures)
+    if (is_client_cost(entry.meaning)) add(measure_column(entry));
   const MeasureEntry* const outage = with_role(prepared.measures, MetricRole::write_outage);
   std::vector<Column> limited = limited_statistics(base, prepared);
   for (const MeasureEntry& entry : prepared.measures)

@@ -13,13 +13,14 @@ constexpr const char* kStoredKinds[] = {"amount",    "state",       "state time"
                                         "ok",        "failed",      "unknown",     "not ok",     "latency",
                                         "statistic", "up in group", "up with role"};
 constexpr const char* kStoredRoles[] = {
-    "",        "split cluster", "two holders",    "no holder",     "stopped",        "decided",
-    "routine", "members",       "killed members", "lost writes",   "missing writes", "second writer",
-    "effects", "outage",        "write outage",   "response time", "declined"};
+    "",          "split cluster", "two holders",    "no holder",     "stopped",        "decided",
+    "routine",   "members",       "killed members", "lost writes",   "missing writes", "second writer",
+    "effects",   "outage",        "write outage",   "response time", "declined",       "anomalies",
+    "unanswered"};
 constexpr const char* kStoredDirections[] = {"neutral", "more", "less"};
 constexpr const char* kStoredStatistics[] = {"min", "max", "mean", "p50", "p95", "p99"};
 static_assert(std::size(kStoredKinds) == static_cast<std::size_t>(MeasureKind::up_with_role) + 1);
-static_assert(std::size(kStoredRoles) == static_cast<std::size_t>(MetricRole::declined) + 1);
+static_assert(std::size(kStoredRoles) == static_cast<std::size_t>(MetricRole::unanswered) + 1);
 
 /// The word of a later release gives the first value.
 template <class Enum>

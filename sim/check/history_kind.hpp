@@ -94,6 +94,8 @@ struct HistoryMetric {
   /// A check with a role runs after every run, so it must be quick.
   MetricRole role = MetricRole::none;
   Unit unit = Unit::none;
+  /// Its words in a result, as in Total::amount. For a flag: the words for a history that fails it.
+  Text amount{};
 };
 
 /// The type of what an operation carries. Flags and quantities are numbers too.

@@ -260,7 +260,8 @@ void Vocabulary::add_kind(const std::string& kind, const std::string& spanish) {
                                                        : MetricInfo::Kind::tally;
     add_metric({std::string(metrics[m].name), found, metrics[m].type, metrics[m].unit, history, m,
                 metrics[m].says, direction_of(metrics[m].better, metrics[m].harm),
-                std::string(metrics[m].spanish), metrics[m].harm, "", "", metrics[m].role});
+                std::string(metrics[m].spanish), metrics[m].harm, "", "", metrics[m].role,
+                metrics[m].amount});
   }
 }
 
@@ -294,7 +295,7 @@ void Vocabulary::add_totals(const LayerEntry& layer) {
     if (metric(name) != metrics_.size()) name = protocol.name + "." + name;
     add_metric({name, MetricInfo::Kind::total, ValueType::number, total.unit, totals_++, 0, total.says,
                 direction_of(total.better, total.harm), std::string(total.spanish), total.harm,
-                std::string(total.mark), "", total.role});
+                std::string(total.mark), "", total.role, total.amount});
   }
 }
 

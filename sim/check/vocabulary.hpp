@@ -57,6 +57,8 @@ struct MetricInfo {
   /// The inclusive metric that a reader may take this one for. May be empty.
   std::string part_of{};
   MetricRole role = MetricRole::none;
+  /// As in Total::amount. May be empty.
+  Text amount{};
 
   static constexpr std::size_t kEveryOperation = ~std::size_t{0};
   /// Has statistics (p99 …), no single value.

@@ -133,6 +133,7 @@ RemedyPrice price_of_change(const Simulation& before, const Simulation& after, s
   };
   for (const RunEnding::Amount& harm : is.harms)
     price.does_harm = add_if_worse(harm, was.harms) || price.does_harm;
+  for (const RunEnding::Amount& anomaly : is.anomalies) add_if_worse(anomaly, was.anomalies);
   const auto is_new = [&](const RunEnding::Amount& state) {
     return std::ranges::none_of(was.bad_states,
                                 [&](const auto& old) { return was.entry(old).name == is.entry(state).name; });

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <string_view>
+#include <type_traits>
 
 #include "sim/base/text.hpp"
 
@@ -28,7 +29,18 @@ struct MessageLook {
   Text line{};
   /// It is sent all the time, as a heartbeat is. Scenes hide it unless the user asks for it.
   bool is_routine = false;
+  /// Its content in about 20 characters, with gaps for its fields as in a mark: "accept {ballot}: {value}".
+  /// Scenes and diagrams show it in place of the message's name. It also serves a message that carries it.
+  Text label{};
 };
 inline constexpr MessageLook kRoutineMessage{.is_routine = true};
+
+/// The `look` of a message or a port. Null if it declares none.
+template <class T>
+constexpr const MessageLook* declared_look() {
+  if constexpr (requires { requires std::is_same_v<decltype(&T::look), const MessageLook*>; })
+    return &T::look;
+  else return nullptr;
+}
 
 }  // namespace netsplit

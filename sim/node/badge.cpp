@@ -31,6 +31,15 @@ void Badge::count(Text label, Value value) {
   values_.back().kind = Labelled::Kind::count;
 }
 
+void Badge::stored(Text label, std::uint64_t count) {
+  stored(label, Value::count(static_cast<std::int64_t>(count)));
+}
+
+void Badge::stored(Text label, Value value) {
+  this->value(label, std::move(value));
+  values_.back().kind = Labelled::Kind::stored;
+}
+
 void Badge::harm(Text label, std::uint64_t count) {
   value(label, count);
   values_.back().kind = Labelled::Kind::harm;
@@ -51,9 +60,22 @@ void Badge::percent(Text label, std::uint64_t percent) {
   bar_->is_percent = true;
 }
 
-void Badge::stock(Text label, std::uint64_t count) {
-  bar(label, count);
+std::uint64_t BadgeItems::received() const {
+  std::uint64_t sum = 0;
+  for (const auto& [owner, count] : arrived) sum += count;
+  return sum;
+}
+
+void Badge::items(BadgeItems items) {
+  const auto plural = [](std::string_view forms) { return forms.substr(forms.find('|') + 1); };
+  bar({plural(items.noun.en), plural(items.noun.es)}, items.held());
   bar_->is_stock = true;
+  items_ = std::move(items);
+}
+
+void Badge::tally(const BadgeTally& tally) {
+  INVARIANT(tally.count <= tally.possible, "a tally counts each answer once");
+  tally_ = tally;
 }
 
 void Badge::headings(Text entries, Text values) {

@@ -1,5 +1,6 @@
 #pragma once
-// The state that scenes draw in a node's card: values, a queue, timers, cells, residents, and a caption.
+// The state that scenes draw in a node's card: values, a queue, timers, cells, a log, items, a tally, a
+// vector, residents, and a caption.
 //
 //   static void badge(const Shop& shop, Badge& b) {
 //     b.queue({.length = shop.queue.size(), .places = shop.places, .refused = shop.refused});
@@ -16,6 +17,7 @@
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
 #include "sim/base/value.hpp"
+#include "sim/node/parcel.hpp"
 
 namespace netsplit {
 
@@ -74,6 +76,8 @@ struct BadgeQueue {
   std::uint64_t served = 0, refused = 0;
   /// When it last refused a request.
   std::optional<LocalTime> refused_at{};
+  /// The messages that it holds back. Those with a label are drawn as cells.
+  std::vector<Parcel> held{};
 };
 
 /// A time that runs out, on the node's clock.
@@ -95,7 +99,8 @@ struct BadgeTimer {
   std::vector<Phase> before{}, after{};
 };
 
-/// A replicated log that is too long for single cells. Scenes compare it with the other nodes' logs.
+/// A replicated log that is too long for single cells. Scenes draw it as a bar, and compare it with the other
+/// nodes' logs.
 struct BadgeWrites {
   /// Two logs are equal up to a position if they have the same history there.
   struct Stretch {
@@ -105,6 +110,44 @@ struct BadgeWrites {
   std::vector<Stretch> stretches{};
   /// The node accepts writes.
   bool is_source = false;
+  /// The node has dropped `count` writes that followed the position `after`. It knew that `confirmed` of them
+  /// had been confirmed to their clients.
+  struct Drop {
+    std::uint64_t after = 0, count = 0, confirmed = 0;
+    LocalTime at{};
+  };
+  std::optional<Drop> last_drop{};
+};
+
+/// Many equal things that a node holds, such as keys. Scenes draw them as dots. The counts do not overlap.
+struct BadgeItems {
+  /// The singular and the plural: "key|keys".
+  Text noun;
+  /// It has them and keeps them; it has them and must hand them over; it has handed them over.
+  std::uint64_t staying = 0, leaving = 0, left = 0;
+  /// By their former owner: those that it has received in the last move.
+  std::vector<std::pair<NodeId, std::uint64_t>> arrived{};
+  /// They belong here, and have yet to arrive.
+  std::uint64_t awaited = 0;
+  /// They survive a crash.
+  bool is_durable = false;
+
+  std::uint64_t received() const;
+  std::uint64_t held() const { return staying + leaving + received(); }
+};
+
+/// Answers that count against a threshold: "2 of 3 needed". Requires `count` <= `possible`.
+struct BadgeTally {
+  Text label;
+  std::uint64_t count = 0, needed = 0, possible = 0;
+  /// No further answer will count, so a short tally has failed.
+  bool is_closed = false;
+};
+
+/// A vector clock. A node of the group that it does not list counts 0.
+struct BadgeVector {
+  Text label;
+  std::vector<std::pair<NodeId, std::uint64_t>> counts{};
 };
 
 /// A thing that must live on one node, such as an entity. It lies in the tray once it has lost its node.
@@ -121,8 +164,9 @@ struct BadgeResident {
 /// The least important first.
 enum class CaptionRank : std::uint8_t { calm, activity, waiting, harm };
 
-/// A sentence about the present state. "{0}" stands for the nodes that declare it with equal values, and
-/// "{1}" for the first value. Brackets mark the harmful clause: "[{0} {0:has|have} no leader]."
+/// A sentence about the present state. "{0}" stands for the nodes of one side that declare it with equal
+/// values, and "{1}" for the first value.
+/// Brackets mark the harmful clause: "[{0} {0:has|have} no leader]."
 struct BadgeCaption {
   CaptionRank rank = CaptionRank::calm;
   Text says;
@@ -165,7 +209,7 @@ class Badge {
   struct Labelled {
     Text label;
     Value value;
-    enum class Kind : std::uint8_t { state, count, harm } kind = Kind::state;
+    enum class Kind : std::uint8_t { state, count, harm, stored } kind = Kind::state;
     /// Replaces `value` if it is not empty.
     Text word{};
   };
@@ -182,9 +226,13 @@ class Badge {
   void value(Text label, Value value);
   void value(Text label, std::uint64_t number);
   void value(Text label, Text word);
-  /// A number that changes all the time, such as the open connections. Its changes are not marked.
+  /// A number that changes all the time, such as the open connections. Its changes are not marked, and a node
+  /// that is down does not show it.
   void count(Text label, std::uint64_t count);
   void count(Text label, Value value);
+  /// A count that is on the disk, such as the length of a log. A node that is down still shows it.
+  void stored(Text label, std::uint64_t count);
+  void stored(Text label, Value value);
   /// A count of something bad, such as refused requests. It is red, and hidden while it is 0.
   void harm(Text label, std::uint64_t count);
   void harm(Text label, Value value);
@@ -192,9 +240,13 @@ class Badge {
   void bar(Text label, std::uint64_t count, std::uint64_t capacity = 0);
   /// A bar that shows a percentage, such as the load of a processor.
   void percent(Text label, std::uint64_t percent);
-  /// A bar of things that the node holds, such as entities. Lessons show how many were on a node that has
-  /// failed.
-  void stock(Text label, std::uint64_t count);
+  /// Things that the node holds. A small card has a bar instead of their dots, so this CHECKs as bar() does.
+  /// Lessons show how many were on a node that has failed.
+  void items(BadgeItems items);
+  /// Items that all stay. `label` is their plural.
+  void stock(Text label, std::uint64_t count) { items({.noun = label, .staying = count}); }
+  void tally(const BadgeTally& tally);
+  void vector(BadgeVector vector) { vector_ = std::move(vector); }
   /// For replicas: a number that is equal on nodes with equal data. Lessons show which nodes are equal.
   void digest(std::uint64_t digest) { digest_ = digest; }
   /// Names the table's entries and its values. Without it the table has no headings.
@@ -233,6 +285,9 @@ class Badge {
   const std::optional<BadgeQueue>& queue() const { return queue_; }
   const std::vector<BadgeTimer>& timers() const { return timers_; }
   const std::optional<BadgeWrites>& writes() const { return writes_; }
+  const std::optional<BadgeItems>& items() const { return items_; }
+  const std::optional<BadgeTally>& tally() const { return tally_; }
+  const std::optional<BadgeVector>& vector() const { return vector_; }
   const Text& residents_noun() const { return residents_noun_; }
   const std::vector<BadgeResident>& residents() const { return residents_; }
   const std::vector<BadgeCaption>& captions() const { return captions_; }
@@ -252,6 +307,9 @@ class Badge {
   std::optional<BadgeQueue> queue_;
   std::vector<BadgeTimer> timers_;
   std::optional<BadgeWrites> writes_;
+  std::optional<BadgeItems> items_;
+  std::optional<BadgeTally> tally_;
+  std::optional<BadgeVector> vector_;
   std::vector<BadgeResident> residents_;
   std::vector<BadgeCaption> captions_;
 };

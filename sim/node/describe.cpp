@@ -124,16 +124,24 @@ void add_holding(const Holding& holding, ProtocolInfo& info) {
   total(".held", ": how many are held now", ": número que tiene alguien ahora");
   total(".doubles", ": how many are held by two nodes or more now",
         ": número que tienen ahora dos nodos o más");
-  info.totals.back().better = Better::less;
+  if (holding.lost.empty()) info.totals.back().better = Better::less;
   info.totals.back().spanish = twice;
   total(".unheld", ": how many were held and are nobody's now",
         ": número que tuvo alguien y ahora no tiene nadie");
+  if (!holding.lost.empty()) {
+    Total& unheld = info.totals.back();
+    unheld.harm = Harm::lost_data;
+    unheld.amount = holding.lost;
+    unheld.spanish = keep(es + " sin dueño");
+  }
   total(".most", ": the most nodes that held one at once",
         ": máximo de nodos que tuvieron lo mismo a la vez");
+  if (!holding.lost.empty()) return;
+  const Text by_two{keep(en + ": one is held by two nodes at once"),
+                    keep(es + ": dos nodos tienen lo mismo a la vez")};
   info.properties.push_back({.name = keep(name + ".held-twice"),
                              .claim = keep(name + ".doubles > 0"),
-                             .says = {keep(en + ": one is held by two nodes at once"),
-                                      keep(es + ": dos nodos tienen lo mismo a la vez")},
+                             .says = holding.twice.empty() ? by_two : holding.twice,
                              .better = Better::less,
                              .spanish = twice,
                              .harm = Harm::violation});

@@ -85,13 +85,6 @@ constexpr RemoteStream remote_stream_of() {
   else return RemoteStream::none;
 }
 
-template <class T>
-constexpr const MessageLook* declared_look() {
-  if constexpr (requires { requires std::is_same_v<decltype(&T::look), const MessageLook*>; })
-    return &T::look;
-  else return nullptr;
-}
-
 template <class List>
 struct Described;
 template <class... T>

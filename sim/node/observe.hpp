@@ -31,6 +31,7 @@ enum class Belief {
   leader,        ///< I follow this one; empty: nobody
   connected,     ///< I have a connection with each of these
   disconnected,  ///< I had a connection with each of these, and have lost it
+  doubted,       ///< I suspect these, but still count them as members
 };
 
 /// A declared field: how to read it from the object that a population hands out for a node.

@@ -14,6 +14,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/shown_name.hpp"
 #include "sim/base/text.hpp"
+#include "sim/node/appearance.hpp"
 #include "sim/node/fields.hpp"
 
 namespace netsplit {
@@ -79,6 +80,8 @@ class Parcel {
   /// What the fingerprint takes of it.
   std::uint64_t name_hash() const;
   std::vector<FieldInfo> fields() const;
+  /// The `look` that the message declares, or null.
+  const MessageLook* look() const { return empty() ? nullptr : type_->look; }
   /// For `fields()`.
   const void* message() const { return message_.get(); }
   /// The parcel that the message carries, or null.
@@ -92,9 +95,10 @@ class Parcel {
     std::vector<FieldInfo> (*fields)();
     ParcelIn inner;
     std::string_view spanish;
+    const MessageLook* look;
   };
   template <class M>
-  static constexpr Type type{M::name, &fields_of<M>, parcel_in<M>(), spanish_name<M>()};
+  static constexpr Type type{M::name, &fields_of<M>, parcel_in<M>(), spanish_name<M>(), declared_look<M>()};
 
   [[noreturn]] void fail_to_open(std::string_view wanted) const;
 

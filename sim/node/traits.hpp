@@ -28,6 +28,8 @@ enum class NoTimer : std::uint8_t {};
 struct Guarantee {
   std::string_view name;
   Text says;
+  /// The flag of a history that tests it: "register.linearizable". The result of a run says if it is false.
+  std::string_view checker{};
 };
 
 /// A claim of the expectation language under a name of its own, declared by a protocol.
@@ -79,6 +81,8 @@ struct Total {
   /// with the total's name, and hyphens for its dots.
   std::string_view mark{};
   MetricRole role = MetricRole::none;
+  /// Its words in a result: "{} {0:order is|orders are} charged twice". Default: its heading and its value.
+  Text amount{};
 };
 
 /// The number that sums up a run of a protocol. The highest layer that declares one decides.
@@ -158,6 +162,11 @@ struct Holding {
   std::string_view name;
   /// What they are, in the plural.
   Text says;
+  /// The words for `.held-twice`: "two nodes hold the lease". May be empty.
+  Text twice{};
+  /// If it is not empty, a thing that no node holds any more is lost data, and these are the words for their
+  /// number, as in Total::amount. The holding then has no `.held-twice`.
+  Text lost{};
 };
 
 // Never defined: compilers name these in their error when a protocol lacks a handler.

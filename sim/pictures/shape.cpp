@@ -9,7 +9,7 @@ namespace netsplit::pictures {
 namespace {
 
 constexpr double kNarrowestText = 0.62;
-constexpr Lettering kPillLetters{.size = 13, .is_bold = true, .align = Align::centre};
+constexpr Lettering kPillLetters{.size = 14, .is_bold = true, .align = Align::centre};
 
 /// The usual advance of a sans-serif font, in em. A character of several bytes counts at its first byte.
 double advance_of(char letter) {
@@ -63,6 +63,10 @@ Shape path_shape(Path path, Edge edge) {
           .line_width = edge.width,
           .stroke = edge.stroke,
           .points = std::move(path)};
+}
+
+Shape dots_shape(double radius, Paint fill, Edge edge) {
+  return {Shape::Kind::dots, Depth::mark, {}, fill, edge.ink, edge.width, radius, edge.stroke};
 }
 
 Shape arrow_shape(const Path& path, Paint ink) {

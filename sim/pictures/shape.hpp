@@ -29,8 +29,8 @@ struct Lettering {
 
 struct Shape {
   /// A text is narrowed to fit its box. The box of a curve stands for the whole run, and the points after the
-  /// playhead are not painted.
-  enum class Kind : std::uint8_t { box, text, icon, path, curve };
+  /// playhead are not painted. `dots` has a circle of `radius` around each of its points.
+  enum class Kind : std::uint8_t { box, text, icon, path, curve, dots };
   Kind kind = Kind::box;
   Depth depth = Depth::ink;
   Box box{};
@@ -57,6 +57,8 @@ struct Edge {
 Shape box_shape(Depth depth, const Box& box, double radius, Paint fill, Edge edge = {});
 Shape icon_shape(Icon icon, const Box& box, Paint ink);
 Shape path_shape(Path path, Edge edge);
+/// Without points.
+Shape dots_shape(double radius, Paint fill, Edge edge);
 /// An arrowhead at the end of a path.
 Shape arrow_shape(const Path& path, Paint ink);
 /// Shortens a text that narrowing would make unreadable. The text is centred vertically in `room`.

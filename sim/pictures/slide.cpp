@@ -79,6 +79,13 @@ std::string svg_element(const Shape& shape, Language language) {
                          svg::path(paths.outline, {"none", ink, 1.8}) +
                              (paths.filled.empty() ? "" : svg::path(paths.filled, {ink, ink, 1.8})));
     }
+    case Shape::Kind::dots: {
+      std::string circles;
+      for (const Point& p : shape.points)
+        circles += fmt::format("M{0:.1f} {1:.1f}a{2:.1f} {2:.1f} 0 1 0 .01 0z", p.x, p.y - shape.radius,
+                               shape.radius);
+      return svg::path(circles, style);
+    }
     case Shape::Kind::curve: break;
   }
   if (shape.points.size() < 2) return "";

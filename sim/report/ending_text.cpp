@@ -15,8 +15,8 @@ constexpr Text kEndsInState{"at the end: {}", "al final: {}"};
 constexpr Text kRequestsFail{"{} of {} {1:request|requests} {0:fails|fail}",
                              "{0:falla|fallan} {0} de {1} {1:petición|peticiones}"};
 
-constexpr Text kRequestsWait{"{} {0:request still waits|requests still wait} for an answer",
-                             "{} {0:petición sigue|peticiones siguen} sin respuesta"};
+constexpr Text kRequestsWait{"{} of {} {1:request|requests} still {0:waits|wait} for an answer",
+                             "{} de {} {1:petición|peticiones} {0:sigue|siguen} sin respuesta"};
 
 constexpr std::pair<MetricRole, Text> kAmountsByRole[] = {
     {MetricRole::lost_writes,
@@ -42,6 +42,13 @@ UserText measured_text(const batch::MeasureEntry& entry, std::int64_t number, co
   return {words_of(value, blueprint, Language::english), words_of(value, blueprint, Language::spanish)};
 }
 
+/// Null for a measure that is no metric of the run, such as a statistic.
+const MetricInfo* declaration_of(const batch::MeasureEntry& entry, const Blueprint& blueprint) {
+  const Vocabulary& vocabulary = *blueprint.expectations->vocabulary;
+  const std::size_t metric = vocabulary.metric(entry.name);
+  return metric < vocabulary.metrics().size() ? &vocabulary.metrics()[metric] : nullptr;
+}
+
 }  // namespace
 
 const batch::MeasureEntry* leading_state(const RunEnding& ending) {
@@ -59,6 +66,9 @@ UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, c
                              : measured_text(entry, amount.value, blueprint);
   if (entry.meaning.kind == batch::MeasureKind::state_time)
     return say(kAmountLasted, plain_name(entry), value);
+  if (const MetricInfo* const metric = declaration_of(entry, blueprint);
+      metric != nullptr && !metric->amount.empty())
+    return say(metric->amount, value);
   for (const auto& [role, sentence] : kAmountsByRole)
     if (entry.meaning.role == role) return say(sentence, value);
   return say(kAmountPlain, heading_of(entry), value);
@@ -72,6 +82,8 @@ UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint) {
   const batch::MeasureEntry& entry = (*ending.measures)[main.measure];
   UserText text;
   if (!main.value) text = say(main.declared.otherwise);
+  else if (main.declared.kind == MainResult::Kind::total && *main.value == 0)
+    text = say(main.declared.otherwise);
   else if (entry.unit != Unit::duration)
     text = say(main.declared.says, measured_text(entry, *main.value, blueprint));
   else if (*main.value > 0 || entry.meaning.kind == batch::MeasureKind::state_time)
@@ -85,8 +97,14 @@ UserText bad_state_text(const RunEnding& ending) {
   return state == nullptr ? UserText{} : say(kEndsInState, plain_name(*state));
 }
 
+UserText until_end_text(const UserText& time) { return say(kMainUntilEnd, time); }
+
 UserText requests_text(const RunEnding::Requests& requests) {
   return say(kRequestsFail, count_text(requests.not_ok), count_text(requests.ended()));
+}
+
+UserText waiting_text(const RunEnding::Requests& requests) {
+  return say(kRequestsWait, count_text(requests.waiting), count_text(requests.ended() + requests.waiting));
 }
 
 UserText ending_text(const RunEnding& ending, const Blueprint& blueprint) {
@@ -104,8 +122,7 @@ UserText ending_text(const RunEnding& ending, const Blueprint& blueprint) {
   if (ending.killed_members)
     text = joined(text, "; ", amount_text(ending, *ending.killed_members, blueprint));
   if (ending.requests.not_ok > 0) text = joined(text, "; ", requests_text(ending.requests));
-  if (ending.requests.waiting > 0)
-    text = joined(text, "; ", say(kRequestsWait, count_text(ending.requests.waiting)));
+  if (ending.requests.waiting > 0) text = joined(text, "; ", waiting_text(ending.requests));
   const batch::MeasureEntry* const state = leading_state(ending);
   if (state == nullptr || state->meaning.is_outage()) return text;
   const batch::MeasureMeaning main =
@@ -128,6 +145,7 @@ Json ending_json(const RunEnding& ending) {
           {"bad-states", states},
           {"ok", ending.requests.ok},
           {"not-ok", ending.requests.not_ok},
+          {"waiting", ending.requests.waiting},
           {"outage", ending.outage.value_or(RunEnding::Amount{}).value},
           {"running-members", ending.running_members},
           {"killed-members", ending.killed_members.value_or(RunEnding::Amount{}).value}};

@@ -14,9 +14,13 @@ UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint);
 const batch::MeasureEntry* leading_state(const RunEnding& ending);
 /// "at the end: blocked". Empty without a bad state.
 UserText bad_state_text(const RunEnding& ending);
+/// "no answer for 12 s, until the end"
+UserText until_end_text(const UserText& time);
 /// "3 of 397 requests fail"
 UserText requests_text(const RunEnding::Requests& requests);
-/// Everything except the harm. May be empty.
+/// "3 of 400 requests still wait for an answer"
+UserText waiting_text(const RunEnding::Requests& requests);
+/// Everything except the harm and the anomalies. May be empty.
 UserText ending_text(const RunEnding& ending, const Blueprint& blueprint);
 
 /// The key "outcome" of a report.

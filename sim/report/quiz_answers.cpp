@@ -1,6 +1,7 @@
 #include "sim/report/quiz_answers.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <span>
 #include <utility>
 
@@ -14,6 +15,7 @@ namespace {
 
 constexpr Text kAnswerNoOption{"none of its options comes true", "no se cumple ninguna de sus opciones"};
 constexpr Text kAnswerWithin{"{0} (allowed error: ± {1})", "{0} (error admitido: ± {1})"};
+constexpr Text kAnswerRange{"{0} (accepted: {1} to {2})", "{0} (se admite de {1} a {2})"};
 constexpr Text kAnswerTwoOptions{"«{}» and «{}» both come true", "se cumplen «{}» y «{}»"};
 constexpr Text kAnswerNotMeasured{"{} has no value in this run", "{} no tiene valor en esta ejecución"};
 constexpr Text kAnswerNobody{"no node has {} on", "ningún nodo tiene {} activo"};
@@ -46,6 +48,18 @@ struct AnswerFinder {
                          words_of(value, blueprint, Language::spanish)};
     // A share of nothing is nothing.
     if (number.within.value <= 0 || value.number == 0) return {.right = right, .value = value};
+    // Beside a percentage, a relative error would be read as percentage points.
+    if (value.unit == Unit::proportion) {
+      const auto bound = [&](double factor) {
+        Value limit = value;
+        limit.number = std::llround(static_cast<double>(value.number) * factor);
+        return UserText{words_of(limit, blueprint, Language::english),
+                        words_of(limit, blueprint, Language::spanish)};
+      };
+      return {.right = say(kAnswerRange, right, bound(std::max(0.0, 1 - number.within.value)),
+                           bound(1 + number.within.value)),
+              .value = value};
+    }
     return {.right = say(kAnswerWithin, right, both_percent(number.within.value)), .value = value};
   }
 

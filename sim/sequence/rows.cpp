@@ -290,7 +290,9 @@ class RowWriter final : private Observer {
     if (row.kind == Row::Kind::loss) row.note = say(kLostTo, names_.node(row.node), row.note);
     row.sender = record.other;
     row.name = count == 1 ? name : say(kSeveral, count, name);
-    if (count == 1) row.body = body_of(draft.fields);
+    const Blueprint& blueprint = run_.blueprint();
+    if (count == 1 && message_label(record, message_of(record, blueprint).message, blueprint).empty())
+      row.body = body_of(draft.fields);
   }
 
   void add_values(Sequence& sequence) {

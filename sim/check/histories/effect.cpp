@@ -50,7 +50,10 @@ constexpr HistoryMetric kEffectMetrics[] = {
               "veces que algún actor repitió el efecto de un mensaje, al final"},
      .better = Better::less,
      .check = find_repeated,
-     .offence = {"{1} does again what had been done already", "{1} vuelve a hacer lo que ya estaba hecho"}}};
+     .offence = {"{1} does again what had been done already", "{1} vuelve a hacer lo que ya estaba hecho"},
+     .role = MetricRole::anomalies,
+     .amount = {"{} {0:message takes|messages take} effect again",
+                "{} {0:mensaje vuelve|mensajes vuelven} a surtir efecto"}}};
 
 }  // namespace
 

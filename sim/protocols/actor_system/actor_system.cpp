@@ -278,7 +278,7 @@ void ActorSystem::show_kinds(const std::vector<const Kind*>& kinds, Badge& b) co
 
 void ActorSystem::show_kind(const Kind& kind, Badge& b) const {
   if (durable.effects > 0) {
-    b.count({"handled", "atendidos"}, durable.effects);
+    b.stored({"handled", "atendidos"}, durable.effects);
     if (kind.settings.deduplicates) b.count({"repeats", "repetidos"}, durable.repeats);
     return;
   }
@@ -310,6 +310,10 @@ void ActorSystem::badge(const ActorSystem& self, Badge& b) {
     b.part({kind->settings.path.text(), has_failed ? Text{"failure", "fallo"} : Text{"runs", "en marcha"},
             has_failed, living, kind->settings.parent.text()});
   }
+  for (const Kind* const kind : kinds)
+    if (kind->breaker.state() == resilience::CircuitBreaker::State::open && b.timers().empty())
+      resilience::show_open_breaker(Timer::reset,
+                                    std::get_if<resilience::BreakerSettings>(&kind->settings.breaker), b);
   if (kinds.empty()) b.value(kBadgeActor, Text{"none", "ninguno"});
   else if (kinds.size() == 1) self.show_kind(*kinds.front(), b);
   else self.show_kinds(kinds, b);

@@ -2,8 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <optional>
 #include <string>
 #include <utility>
+
+#include "sim/base/random.hpp"
 
 namespace netsplit::banking {
 
@@ -13,6 +16,16 @@ namespace {
 
 /// More is no amount: sums of what was tampered with must not run over.
 constexpr Money kMostMoved{1'000'000'000'000'000};
+
+/// Identifies an event that moves money. The same movement has the same key on each instance of its entity.
+std::optional<std::int64_t> movement_key(const Parcel& event) {
+  const auto key = [](const OrderId& order, std::uint32_t account) {
+    return static_cast<std::int64_t>(combine(combine(order.client.value, order.number), account));
+  };
+  if (const auto* moved = event.as<Moved>()) return key(moved->order, moved->account);
+  if (const auto* transferred = event.as<Transferred>()) return key(transferred->order, transferred->from);
+  return {};
+}
 
 }  // namespace
 
@@ -196,6 +209,8 @@ void Bank::carry_out(Ctx& ctx, Lives::iterator live) {
   const Step step = std::exchange(entity.step, Step{});
   if (!step.event.empty()) {
     std::visit([&](auto& state) { state.apply(step.event); }, entity.state);
+    const auto movement = entity.has_journal ? std::nullopt : movement_key(step.event);
+    if (movement && entity.unsaved.insert(*movement).second) ctx.hold(0, *movement);
     const std::uint32_t often = ctx.config().snapshot_every;
     if (often != 0 && ++entity.since_snapshot >= often && entity.has_journal) {
       entity.since_snapshot = 0;
@@ -247,6 +262,7 @@ void Bank::on_indication(Ctx& ctx, const JournalFailed& failed) {
 void Bank::end(Ctx& ctx, Lives::iterator live) {
   ctx.disarm(Timer::redeliver, About{live->second.life});
   if (live->second.has_journal) ctx.request(ReleaseJournal{live->first});
+  for (const std::int64_t movement : live->second.unsaved) ctx.let_go(0, movement);
   by_life_.erase(live->second.life);
   live_.erase(live);
 }

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <set>
 #include <string_view>
 #include <variant>
 
@@ -93,6 +94,12 @@ struct Bank {
        Better::less,
        "mensajes abandonados"}};
 
+  static constexpr Holding holdings[] = {
+      {.name = "unsaved-movements",
+       .says = {"movements of accounts that exist only in memory", "apuntes que solo existen en memoria"},
+       .lost = {"{} {0:movement of an account is|movements of accounts are} lost",
+                "se {0:pierde|pierden} {0} {0:apunte de una cuenta|apuntes de las cuentas}"}}};
+
   void on_message(Context<Bank>& ctx, NodeId client, const OrderTransfer& order);
   void on_message(Context<Bank>& ctx, NodeId client, const AskBalance& question);
   void on_message(Context<Bank>& ctx, NodeId client, const AskObject& question);
@@ -126,6 +133,8 @@ struct Bank {
     /// What it does when its event is kept.
     Step step;
     std::uint32_t since_snapshot = 0;
+    /// Without a journal: the keys under which it holds its movements.
+    std::set<std::int64_t> unsaved;
   };
   using Lives = std::map<Label, Live>;
 

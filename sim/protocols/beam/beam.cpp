@@ -174,6 +174,7 @@ void Beam::on_command(Ctx& ctx, const DoRegister& command) {
 void Beam::finish(Ctx& ctx) {
   for (LinkEvent& event : distribution_.take_events()) report(ctx, std::move(event));
   global_.advance({ctx, distribution_});
+  global_.report_own_names(ctx);
   discovery_.advance(ctx, distribution_);
   distribution_.flush(ctx);
 }

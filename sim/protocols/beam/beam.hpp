@@ -34,6 +34,10 @@ struct Beam : erlang_node::Service {
                 "un nodo ha perdido una conexión y no la ha vuelto a abrir"},
        .spanish = "nodos desconectados",
        .role = MetricRole::routine}};
+  static constexpr Holding holdings[] = {
+      {"global-name",
+       {"global names", "nombres globales"},
+       {"two processes have the same global name", "dos procesos tienen el mismo nombre global"}}};
   static constexpr MainResult main_result{.kind = MainResult::Kind::time_in,
                                           .of = "nodes-disconnected",
                                           .says = {"disconnected for {}", "desconectados durante {}"},

@@ -136,6 +136,11 @@ void Beam::badge(const Beam& self, Badge& b) {
   else if (!shows_name) b.count({"received", "recibidos"}, self.processes_.received());
   b.bar({"silent ticks", "ticks sin señal"}, distribution.longest_silence(), self.intensity_);
   self.processes_.show(b);
+  std::vector<BadgeResident> own;
+  for (const auto& [label, registration] : self.global_.names())
+    if (registration.pid.node == b.self()) own.push_back({label.text()});
+  if (!own.empty())
+    b.residents({"global name|global names", "el nombre global|los nombres globales"}, std::move(own));
 }
 
 }  // namespace netsplit::erlang

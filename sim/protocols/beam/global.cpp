@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/random.hpp"
 #include "sim/protocols/beam/beam.hpp"
 
 namespace netsplit::erlang {
@@ -134,6 +135,7 @@ void Global::learn(Runtime node, const NodeSet& nodes) {
 void Global::on(Runtime, NodeId from, const InSync&) { end_session(from); }
 
 void Global::apply(Runtime node, const NameChanges& changes) {
+  have_names_changed_ = have_names_changed_ || !changes.empty();
   for (const Registration& change : changes) {
     if (change.pid.node == kNobody) {
       names_.erase(change.name);
@@ -146,7 +148,19 @@ void Global::apply(Runtime node, const NameChanges& changes) {
 }
 
 void Global::forget_process(const Pid& pid) {
-  std::erase_if(names_, [&](const auto& entry) { return entry.second.pid == pid; });
+  if (std::erase_if(names_, [&](const auto& entry) { return entry.second.pid == pid; }) > 0)
+    have_names_changed_ = true;
+}
+
+void Global::report_own_names(Ctx& ctx) {
+  if (!std::exchange(have_names_changed_, false)) return;
+  std::vector<std::int64_t> own;
+  for (const auto& [name, registration] : names_)
+    if (registration.pid.node == ctx.self())
+      insert(own, static_cast<std::int64_t>(combine(name.first_word(), name.second_word())));
+  for (const std::int64_t name : set_difference(held_names_, own)) ctx.let_go(0, name);
+  for (const std::int64_t name : set_difference(own, held_names_)) ctx.hold(0, name);
+  held_names_ = std::move(own);
 }
 
 // Lost connections.

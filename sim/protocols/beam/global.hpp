@@ -37,6 +37,8 @@ class Global {
   void advance(Runtime node);
 
   const std::map<Label, Registration>& names() const { return names_; }
+  /// Tells the run which names this node's own processes have gained or lost since the last call.
+  void report_own_names(Ctx& ctx);
   const NodeSet& known() const { return known_; }
   /// The mark with which this node asked the peer to disconnect. Nothing if it has not.
   std::optional<MarkId> expulsion_of(NodeId peer) const;
@@ -114,6 +116,9 @@ class Global {
   NodeSet early_;
   std::uint32_t last_number_ = 0;
   std::map<Label, Registration> names_;
+  /// The sorted hashes of the own names that report_own_names() has last reported.
+  std::vector<std::int64_t> held_names_;
+  bool have_names_changed_ = false;
   /// Nodes whose loss this node will not report, each with the mark that began their removal.
   std::map<NodeId, MarkId> removing_;
   /// By reporter and lost node: the creation and number of the last report.

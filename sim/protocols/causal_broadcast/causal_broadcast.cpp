@@ -32,16 +32,21 @@ void CausalBroadcast::on_indication(Context<CausalBroadcast>& ctx, const Deliver
 }
 
 void CausalBroadcast::badge(const CausalBroadcast& self, Badge& b) {
-  b.headings({"delivered", "entregados"}, {"vector", "vector"});
-  for (const auto& [node, count] : self.delivered_.counts()) {
-    const auto last = static_cast<std::int64_t>(count);
-    BadgeRow row{.name = Value::set({node}), .value = Value::count(last), .received_up_to = last};
-    row.earlier = static_cast<std::size_t>(count - std::min<std::uint64_t>(count, Badge::kMostEntries));
-    for (auto number = static_cast<std::int64_t>(row.earlier) + 1; number <= last; ++number)
-      row.entries.push_back({fmt::to_string(number), number});
-    b.row(std::move(row));
-  }
-  b.queue({.label = {"held back", "retenidos"}, .length = self.waiting_.size()});
+  BadgeVector clock{{"vector", "vector"}};
+  for (const auto& [node, count] : self.delivered_.counts()) clock.counts.emplace_back(node, count);
+  b.vector(std::move(clock));
+  BadgeQueue held{.label = {"held back", "retenidos"}, .length = self.waiting_.size()};
+  for (const Waiting& waiting : self.waiting_)
+    if (held.held.size() < Badge::kMostEntries) held.held.push_back(waiting.parcel);
+  b.queue(held);
+  if (self.waiting_.empty()) return;
+  const Waiting& first = self.waiting_.front();
+  for (const auto& [node, count] : first.parcel.open<WithPast>().past.counts())
+    if (count > self.delivered_[node])
+      return b.caption(CaptionRank::waiting,
+                       {"{0} {0:holds|hold} back a message from {1} until an earlier one from {2} arrives.",
+                        "{0} {0:retiene|retienen} un mensaje de {1} hasta que llegue uno anterior de {2}."},
+                       {Value::set({first.from}), Value::set({node})});
 }
 
 void CausalBroadcast::observe(Observed<CausalBroadcast>& o) {

@@ -17,7 +17,7 @@ namespace netsplit {
 /// "I am alive." It carries nothing else.
 struct Beat {
   static constexpr std::string_view name = "beat";
-  static constexpr MessageLook look = kRoutineMessage;
+  static constexpr MessageLook look{{"heartbeats", "latidos"}, true};
   static constexpr std::string_view spanish = "un latido|latidos";
 };
 

@@ -149,7 +149,12 @@ struct Journal : Journaling {
         "eventos confirmados que una relectura descartó porque los escribió un escritor antiguo cuando "
         "ya había otro más nuevo"},
        Better::less,
-       "eventos descartados"},
+       "eventos descartados",
+       Harm::lost_data,
+       "",
+       MetricRole::none,
+       {"{} confirmed {0:event is|events are} discarded",
+        "se {0:descarta|descartan} {0} {0:evento confirmado|eventos confirmados}"}},
       {"entities.stopped-by-journal",
        Unit::none,
        {"entities that stopped because their journal did not accept an event or could not be read",

@@ -114,7 +114,11 @@ struct JournalStore : EventLog {
         "eventos confirmados que se perdieron en una caída por no estar sincronizados con el disco"},
        Better::less,
        "eventos sin sincronizar perdidos",
-       Harm::lost_data}};
+       Harm::lost_data,
+       "",
+       MetricRole::none,
+       {"{} confirmed {0:event is|events are} lost",
+        "se {0:pierde|pierden} {0} {0:evento confirmado|eventos confirmados}"}}};
 
   void on_start(Context<JournalStore>& ctx);
   void on_timer(Context<JournalStore>& ctx, Timer timer, About subject);

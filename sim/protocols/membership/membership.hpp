@@ -79,9 +79,8 @@ struct ClusterMembership : Membership, ClusterView {
        "un clúster"},
       {"blocked",
        "some of all: serves and not unreachable == {}",
-       {"a member is unreachable: no member becomes Up or leaves until it is reachable again or removed",
-        "un miembro es inalcanzable: ningún miembro se da de alta ni sale hasta que vuelva a ser "
-        "alcanzable o se elimine"},
+       {"an unreachable member blocks all changes of the membership",
+        "un miembro inalcanzable bloquea todas las altas y bajas"},
        Better::less,
        "bloqueado"}};
   static constexpr Total totals[] = {

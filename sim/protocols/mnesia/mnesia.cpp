@@ -311,7 +311,7 @@ void Mnesia::observe(Observed<Mnesia>& o) {
 
 void Mnesia::badge(const Mnesia& self, Badge& b) {
   if (self.phase_ != Phase::loaded) b.value({"table", "tabla"}, Text{"not loaded", "sin cargar"});
-  b.count({"writes", "escrituras"}, self.durable.table.writes.size());
+  b.stored({"writes", "escrituras"}, self.durable.table.writes.size());
   b.digest(digest_of(self.durable.table));
 }
 

@@ -34,7 +34,9 @@ bool NoticeBoard::shows(const Label& text) const {
 
 void NoticeBoard::badge(const NoticeBoard& self, Badge& b) {
   b.digest(self.order_);
-  for (std::size_t i = 0; i < self.shown_.size(); ++i)
+  // The last notes are the ones whose order differs.
+  for (std::size_t i = self.shown_.size() - std::min(self.shown_.size(), Badge::kMostRows);
+       i < self.shown_.size(); ++i)
     b.row({.name = Value::count(static_cast<std::int64_t>(i + 1)),
            .value = Value::text(self.shown_[i].note.text.text())});
 }

@@ -17,6 +17,7 @@ namespace netsplit {
 struct Note {
   static constexpr std::string_view name = "note";
   static constexpr std::string_view spanish = "una nota|notas";
+  static constexpr MessageLook look{.label = {"“{text}”", "«{text}»"}};
   Label text, answers;
   static void fields(Fields<Note>& f) {
     f("text", &Note::text, {"the text of the note", "el texto de la nota"});

@@ -92,6 +92,7 @@ void Orders::on_message(Context<Orders>& ctx, NodeId from, const ordering::Order
     durable.takings = sum(durable.takings, order.amount);
     if (!again) charge.amount = order.amount;
     if (charge.times == 2) ++durable.charged_twice;
+    if (again) ctx.add(0, 1);
     if (again) ctx.mark(DoubleCharge{order.customer, order.order, charge.times, order.amount});
   }
   const auto bytes = static_cast<std::uint32_t>(ctx.config().answer_size.count);
@@ -116,8 +117,8 @@ void Orders::badge(const Orders& self, Badge& b) {
   // A large sum has no room for its cents.
   constexpr std::int64_t kDollar = 1'000'000;
   const std::int64_t takings = self.durable.takings.micro_usd;
-  b.count({"charged", "cobrado"},
-          Value::quantity(Unit::money, takings < 100 * kDollar ? takings : takings - takings % kDollar));
+  b.stored({"charged", "cobrado"},
+           Value::quantity(Unit::money, takings < 100 * kDollar ? takings : takings - takings % kDollar));
   b.harm({"charged twice", "cobros dobles"}, self.durable.charged_twice);
 }
 

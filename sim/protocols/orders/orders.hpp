@@ -83,6 +83,16 @@ struct Orders {
   using Serves = List<ordering::Port>;
   using Calls = List<ordering::Replies>;
   using Marks = List<DoubleCharge>;
+  static constexpr Total totals[] = {{.name = "charges.repeated",
+                                      .says = {"charges for orders that had been charged before",
+                                               "cobros de pedidos que ya estaban cobrados"},
+                                      .better = Better::less,
+                                      .spanish = "cobros repetidos",
+                                      .harm = Harm::none,
+                                      .mark = DoubleCharge::name,
+                                      .role = MetricRole::anomalies,
+                                      .amount = {"{} {0:charge is a duplicate|charges are duplicates}",
+                                                 "{} {0:cobro está duplicado|cobros están duplicados}"}}};
   enum class Timer : std::uint8_t { compressed };
   static constexpr std::string_view timer_names[] = {"compressed"};
 

@@ -146,9 +146,10 @@ void PrimaryBackup::join(Ctx& ctx, const Removed& removed) {
   std::vector<OperationId> kept;
   for (const Entry& entry : durable.log.after(durable.log.base())) kept.push_back(entry.operation);
   std::sort(kept.begin(), kept.end());
-  report_discarded(ctx, removed, durable.epoch.owner, [&](const Entry& entry) {
+  const Discard dropped = report_discarded(ctx, removed, durable.epoch.owner, [&](const Entry& entry) {
     return std::binary_search(kept.begin(), kept.end(), entry.operation);
   });
+  if (dropped.count > 0) last_drop_ = {removed.after.value, dropped.count, dropped.acknowledged, ctx.now()};
 }
 
 Index PrimaryBackup::stable() const {
@@ -165,7 +166,8 @@ Index* PrimaryBackup::place_of(Ctx& ctx, NodeId node) {
 
 void PrimaryBackup::badge(const PrimaryBackup& self, Badge& b) {
   b.value({"epoch", "época"}, self.durable.epoch.number);
-  b.count({"log", "registro"}, self.durable.log.last().value);
+  if (!self.leading_) b.state({"backup", "respaldo"});
+  b.writes({self.durable.log.stretches(), self.leading_, self.last_drop_});
 }
 
 void PrimaryBackup::observe(Observed<PrimaryBackup>& o) {

@@ -157,6 +157,7 @@ struct PrimaryBackup {
   /// place there is no limit.
   std::vector<Index> has_;
   WaitingClients waiting_;
+  std::optional<BadgeWrites::Drop> last_drop_;
 };
 
 }  // namespace netsplit::primary_backup

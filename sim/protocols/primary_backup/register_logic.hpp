@@ -7,6 +7,7 @@
 #include <deque>
 #include <optional>
 
+#include "sim/node/badge.hpp"
 #include "sim/protocols/primary_backup/messages.hpp"
 #include "sim/protocols/primary_backup/replicated_log.hpp"
 #include "sim/protocols/services/register.hpp"
@@ -86,7 +87,7 @@ inline std::optional<Removed> append_entries(ReplicatedLog& log, const Replicate
 /// Records removed writes as discarded, and marks them. `is_kept` finds the writes that the new primary has
 /// too, because their clients sent them again.
 template <class Ctx, class IsKept>
-void report_discarded(Ctx& ctx, const Removed& removed, NodeId primary, IsKept is_kept) {
+Discard report_discarded(Ctx& ctx, const Removed& removed, NodeId primary, IsKept is_kept) {
   Discard discard{0, 0, 0, primary};
   for (std::size_t i = 0; i < removed.entries.size(); ++i) {
     const Entry& entry = removed.entries[i];
@@ -97,6 +98,7 @@ void report_discarded(Ctx& ctx, const Removed& removed, NodeId primary, IsKept i
                 entry.value);
   }
   if (discard.count > 0) ctx.mark(discard);
+  return discard;
 }
 
 }  // namespace netsplit::primary_backup

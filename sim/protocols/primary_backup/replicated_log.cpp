@@ -69,7 +69,7 @@ void ReplicatedLog::commit(Index index) {
 
 Removed ReplicatedLog::truncate(Index index) {
   Removed removed{after(index),
-                  committed_ > index ? static_cast<std::size_t>(committed_.value - index.value) : 0};
+                  committed_ > index ? static_cast<std::size_t>(committed_.value - index.value) : 0, index};
   tail_.resize(tail_.size() - removed.entries.size());
   if (committed_ > last()) {
     committed_ = base_;
@@ -100,6 +100,13 @@ std::vector<Run> ReplicatedLog::runs() const {
     if (tail_[i].epoch == all.back().epoch) all.back().last = index;
     else all.push_back({tail_[i].epoch, index});
   }
+  return all;
+}
+
+std::vector<BadgeWrites::Stretch> ReplicatedLog::stretches() const {
+  std::vector<BadgeWrites::Stretch> all;
+  for (const Run& run : runs())
+    all.push_back({std::uint64_t{run.epoch.number} << 32U | run.epoch.owner.value, run.last.value});
   return all;
 }
 

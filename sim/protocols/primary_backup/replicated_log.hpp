@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/base/ids.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/traits.hpp"
 
 namespace netsplit::primary_backup {
@@ -70,6 +71,8 @@ struct Run {
 struct Removed {
   std::vector<Entry> entries;
   std::size_t committed = 0;
+  /// The position that they followed.
+  Index after{};
 };
 
 class ReplicatedLog {
@@ -102,6 +105,8 @@ class ReplicatedLog {
   void compact(Index index);
 
   std::vector<Run> runs() const;
+  /// For the bar of a scene.
+  std::vector<BadgeWrites::Stretch> stretches() const;
   /// The last index up to which this log and the one that `runs` describes agree: two entries with equal
   /// index and epoch are the same entry, and so are all before them. None when that lies before base().
   std::optional<Index> agrees_with(const std::vector<Run>& runs) const;

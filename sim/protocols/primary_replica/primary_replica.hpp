@@ -329,6 +329,7 @@ struct PrimaryReplica {
   std::vector<Reading> reading_;
   /// The writes that its rewinds have dropped, for the badge.
   std::uint64_t dropped_ = 0;
+  std::optional<BadgeWrites::Drop> last_drop_;
 };
 
 }  // namespace netsplit::primary_replica

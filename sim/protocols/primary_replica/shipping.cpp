@@ -221,7 +221,9 @@ void PrimaryReplica::rewind(Ctx& ctx, const Ship& ship) {
     discard(ctx, entry);
   }
   dropped_ += rewound.count;
-  if (rewound.count != 0) ctx.mark(rewound);
+  if (rewound.count == 0) return;
+  ctx.mark(rewound);
+  last_drop_ = {.after = removed.after.value, .count = rewound.count, .at = ctx.now()};
 }
 
 /// Two writes to one key are applied one after the other. Source: mysql/mysql-server, rpl_trx_tracking.cc,

@@ -151,17 +151,8 @@ void PrimaryReplica::badge(const PrimaryReplica& self, Badge& b) {
                              {"stopped", "parado"},         {"starting", "arrancando"}};
   if (!self.takes_writes()) b.state(kWords[static_cast<std::size_t>(self.state())]);
   const ReplicatedLog& log = self.durable.log;
-  BadgeWrites writes{.is_source = self.takes_writes()};
-  for (const primary_backup::Run& run : log.runs())
-    writes.stretches.push_back(
-        {std::uint64_t{run.epoch.number} << 32U | run.epoch.owner.value, run.last.value});
-  b.writes(std::move(writes));
+  b.writes({log.stretches(), self.takes_writes(), self.last_drop_});
   b.harm({"dropped", "descartadas"}, self.dropped_);
-  if (self.dropped_ > 0)
-    b.caption(CaptionRank::activity,
-              {"[{0} {0:has|have} dropped {1} {1:write|writes}] that the primary lacked.",
-               "[{0} {0:ha|han} descartado {1} {1:escritura|escrituras}] que el primario no tenía."},
-              {Value::count(static_cast<std::int64_t>(self.dropped_))});
   if (self.replica() != nullptr && log.committed() < log.last())
     b.count({"not applied", "sin aplicar"}, log.last().value - log.committed().value);
 }

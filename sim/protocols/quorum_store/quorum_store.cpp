@@ -203,7 +203,14 @@ bool QuorumStore::repair_first(Ctx& ctx, std::uint64_t request, Operation& opera
   return !operation.repairs.empty();
 }
 
+void QuorumStore::note_tally(const Operation& operation) {
+  last_tally_ = {operation.kind == RegisterCall::put ? Text{"write", "escritura"} : Text{"read", "lectura"},
+                 operation.counted(), operation.needed,
+                 std::max<std::size_t>(operation.asked.size(), operation.needed), true};
+}
+
 void QuorumStore::answer(Ctx& ctx, const Operation& operation) {
+  note_tally(operation);
   short_keys_.erase(operation.key);
   ctx.measure(operation.kind == RegisterCall::put ? 0 : 1, ctx.now() - operation.since);
   if (operation.kind == RegisterCall::put) ctx.send(operation.client, PutOk{operation.id});
@@ -228,6 +235,7 @@ void QuorumStore::finish(Ctx& ctx, std::uint64_t request) {
   if (operation.counted() < operation.needed) {
     ctx.add(0, 1);
     ++missed_;
+    note_tally(operation);
     if (short_keys_.insert(operation.key).second) {
       const auto silent = std::find_if(operation.asked.begin(), operation.asked.end(), [&](const Asked& one) {
         return operation.repairs.empty() ? !one.has_answered : one.node == operation.repairs.front();

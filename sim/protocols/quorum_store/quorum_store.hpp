@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string_view>
 #include <utility>
@@ -123,6 +124,12 @@ struct QuorumStore {
        Better::less,
        "réplicas reparadas"}};
 
+  static constexpr MainResult main_result{
+      .kind = MainResult::Kind::total,
+      .of = "quorums.missed",
+      .says = {"{} {0:operation finds|operations find} no quorum",
+               "{} {0:operación no alcanza|operaciones no alcanzan} el quórum"}};
+
   struct Durable {
     std::map<std::int64_t, quorum_store::Entry> entries;
     /// Writes kept for replicas that did not answer, by replica and key.
@@ -204,6 +211,7 @@ struct QuorumStore {
   void hear(Ctx& ctx, NodeId from, std::uint64_t request, const quorum_store::Entry* read);
   bool repair_first(Ctx& ctx, std::uint64_t request, Operation& operation);
   void answer(Ctx& ctx, const Operation& operation);
+  void note_tally(const Operation& operation);
   void pass_over(Ctx& ctx, std::uint64_t request);
   void speculate(Ctx& ctx, std::uint64_t request);
   void finish(Ctx& ctx, std::uint64_t request);
@@ -228,6 +236,8 @@ struct QuorumStore {
   std::set<std::int64_t> short_keys_;
   /// Operations that fell short, for the badge.
   std::uint64_t missed_ = 0;
+  /// For the badge: the answers to the operation that has ended last.
+  std::optional<BadgeTally> last_tally_;
   /// The time of its last write: its own never get an earlier one, though its clock may step.
   std::int64_t stamped_ = 0;
   /// Until this time, a write with an outdated timestamp belongs to the last WriteOutdated.

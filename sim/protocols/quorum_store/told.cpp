@@ -137,11 +137,23 @@ std::vector<UserText> QuorumStore::advise(const Config& config, const Surroundin
 }
 
 void QuorumStore::badge(const QuorumStore& self, Badge& b) {
-  b.headings({"key", "clave"}, {"value", "valor"});
-  for (const auto& [key, entry] : self.durable.entries) {
-    b.row({.name = Value::count(key), .value = Value::count(entry.value)});
+  // A few of many keys would say nothing.
+  if (self.durable.entries.size() < Badge::kMostRows) {
+    b.headings({"key", "clave"}, {"value", "valor"});
+    for (const auto& [key, entry] : self.durable.entries)
+      b.row({.name = Value::count(key), .value = Value::count(entry.value)});
   }
-  b.count({"hints", "para entregar"}, self.durable.hints.size());
+  if (const auto& tally = self.last_tally_) {
+    b.tally(*tally);
+    if (tally->count < tally->needed)
+      b.caption(
+          CaptionRank::harm,
+          {"[{0} {0:finds|find} no quorum:] {1} of the {2} replicas that {0:it needs|they need} {1:answers|answer}.",
+           "[{0} no {0:alcanza|alcanzan} el quórum:] {1:responde|responden} {1} de las {2} réplicas necesarias."},
+          {Value::count(static_cast<std::int64_t>(tally->count)),
+           Value::count(static_cast<std::int64_t>(tally->needed))});
+  }
+  if (!self.durable.hints.empty()) b.stored({"hints", "para entregar"}, self.durable.hints.size());
   b.harm({"no quorum", "sin quórum"}, self.missed_);
   if (!self.durable.hints.empty())
     b.caption(CaptionRank::activity, {"{0} {0:keeps|keep} writes that another replica has missed.",

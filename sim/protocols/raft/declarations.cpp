@@ -296,12 +296,14 @@ void Raft::badge(const Raft& self, Badge& b) {
   const std::size_t voters = state.log.configuration().voters.size();
   const auto number = [](auto value) { return Value::count(static_cast<std::int64_t>(value)); };
   const auto show_votes = [&](Text label, std::size_t votes) {
-    b.bar(label, votes, voters);
-    if (2 * votes > voters) return;
-    b.caption(CaptionRank::waiting,
-              {"[{0} {0:has|have} no leader:] {1} {1:vote|votes} of {2} {1:is|are} not a majority.",
-               "[{0} no {0:tiene|tienen} líder:] {1} {1:voto|votos} de {2} no {1:es|son} mayoría."},
-              {number(votes), number(voters)});
+    const std::size_t majority = voters / 2 + 1;
+    b.tally({label, votes, majority, std::max(voters, votes)});
+    // Each candidate has votes of its own, so its name keeps two equal sentences apart.
+    if (votes < majority)
+      b.caption(CaptionRank::activity,
+                {"{1} asks for votes, and has {2} of the {3} that it needs.",
+                 "{1} pide votos y tiene {2} de los {3} que necesita."},
+                {Value::set({b.self()}), number(votes), number(majority)});
   };
   // By Role.
   constexpr Text kRolesSaid[] = {{"follower", "seguidor"},
@@ -311,7 +313,7 @@ void Raft::badge(const Raft& self, Badge& b) {
   const bool votes_itself = contains(state.log.configuration().voters, b.self());
   if (votes_itself) b.state(kRolesSaid[server.role().index()]);
   b.value({"term", "mandato"}, state.term);
-  b.count({"log", "registro"}, state.log.last().index);
+  b.stored({"log", "registro"}, state.log.last().index);
   if (const auto* candidate = std::get_if<Candidate>(&server.role()))
     show_votes({"votes", "votos"}, candidate->granted.size());
   else if (const auto* asking = std::get_if<PreCandidate>(&server.role()))

@@ -19,7 +19,11 @@ struct RaftStore {
   static constexpr Guarantee guarantees[] = {
       {"exactly once",
        {"A write that a client sends again is applied at most once.",
-        "Una escritura que el cliente reenvía se aplica como mucho una vez."}}};
+        "Una escritura que el cliente reenvía se aplica como mucho una vez."}},
+      {"linearizable",
+       {"With the default `consistency`, the registers behave like a single copy.",
+        "Con el valor por defecto de `consistency`, los registros se comportan como una sola copia."},
+       "register.linearizable"}};
 
   enum class Consistency : std::uint8_t { linearizable, serializable };
   struct Config {

@@ -96,7 +96,7 @@ void ReadBack::on_message(Context<ReadBack>& ctx, NodeId, const NotPrimary& repl
 }
 
 void ReadBack::badge(const ReadBack& self, Badge& b) {
-  b.count({"written", "escritos"}, static_cast<std::uint64_t>(self.durable.writes));
+  b.stored({"written", "escritos"}, static_cast<std::uint64_t>(self.durable.writes));
   b.harm({"stale", "antiguas"}, static_cast<std::uint64_t>(self.stale_));
 }
 

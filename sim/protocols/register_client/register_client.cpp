@@ -263,8 +263,11 @@ void RegisterClient::count_outage(Ctx& ctx, WallTime began, bool is_ok) {
 }
 
 void RegisterClient::badge(const RegisterClient& self, Badge& b) {
-  // One request is nearly always in transit.
-  if (self.pending_.size() > 1) b.count({"pending", "pendientes"}, self.pending_.size());
+  // A few requests are often in transit.
+  const bool is_waiting = self.pending_.size() > 3 ||
+                          (self.pending_.size() > 1 &&
+                           b.now() - self.pending_.begin()->second.sent > std::chrono::milliseconds{200});
+  if (is_waiting) b.count({"pending", "pendientes"}, self.pending_.size());
   else b.count({"done", "completadas"}, self.done_);
   b.harm({"failed", "fallidas"}, self.failed_ + self.unknown_);
 }

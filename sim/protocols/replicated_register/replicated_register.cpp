@@ -274,9 +274,10 @@ void Register::advance(Ctx& ctx) {
 // Lost writes.
 
 void Register::discard(Ctx& ctx, const Removed& removed) {
-  primary_backup::report_discarded(ctx, removed, epoch_.owner, [&](const primary_backup::Entry& entry) {
-    return log_.holds(entry.client, entry.operation);
-  });
+  const auto dropped = primary_backup::report_discarded(
+      ctx, removed, epoch_.owner,
+      [&](const primary_backup::Entry& entry) { return log_.holds(entry.client, entry.operation); });
+  if (dropped.count > 0) last_drop_ = {removed.after.value, dropped.count, dropped.acknowledged, ctx.now()};
 }
 
 void Register::go_down(Ctx& ctx) {
@@ -300,7 +301,10 @@ void Register::go_down(Ctx& ctx) {
     ctx.history(entry.operation, Outcome::discard, static_cast<std::size_t>(RegisterCall::put), entry.key,
                 entry.value);
   }
-  if (lost.count > 0) ctx.mark(lost);
+  if (lost.count == 0) return;
+  ctx.mark(lost);
+  last_drop_ = {removed.after.value, lost.count, std::min<std::uint64_t>(removed.committed, lost.count),
+                ctx.now()};
 }
 
 void Register::views(Views<Register>& v) {
@@ -315,7 +319,7 @@ void Register::views(Views<Register>& v) {
 
 void Register::badge(const Register& self, Badge& b) {
   b.value({"epoch", "época"}, self.epoch_.number);
-  b.count({"log", "registro"}, self.log_.last().value);
+  b.writes({self.log_.stretches(), self.leading_, self.last_drop_});
 }
 
 void Register::observe(Observed<Register>& o) {

@@ -235,6 +235,7 @@ struct Register {
   /// As the primary: up to where each member's log agrees with its own.
   std::map<NodeId, Index> has_;
   primary_backup::WaitingClients waiting_;
+  std::optional<BadgeWrites::Drop> last_drop_;
 };
 
 }  // namespace netsplit::replicated_register

@@ -8,6 +8,7 @@
 
 #include "sim/base/random.hpp"
 #include "sim/base/units.hpp"
+#include "sim/node/badge.hpp"
 #include "sim/node/fields.hpp"
 
 namespace netsplit::resilience {
@@ -120,5 +121,15 @@ class CircuitBreaker {
   /// How long it stays open next time; 0 stands for the configured time.
   Duration reset_{0};
 };
+
+/// Shows the time until the first open breaker of a node lets a trial call through. `reset` is its timer.
+template <class Timer>
+void show_open_breaker(Timer reset, const BreakerSettings* settings, Badge& b) {
+  if (settings == nullptr || !b.deadline(reset)) return;
+  b.timer({"the open breaker", "el circuito abierto"}, reset, settings->reset_timeout);
+  b.caption(CaptionRank::harm,
+            {"[The circuit breaker of {0} is open]: it refuses calls at once, without sending them.",
+             "[El circuito de {0} está abierto]: rechaza las llamadas al instante, sin enviarlas."});
+}
 
 }  // namespace netsplit::resilience

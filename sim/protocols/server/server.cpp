@@ -313,6 +313,8 @@ void Server::badge(const Server& self, Badge& b) {
            .served = self.served_,
            .refused = self.refused_,
            .refused_at = self.refused_at_});
+  resilience::show_open_breaker(Timer::breaker,
+                                std::get_if<resilience::BreakerSettings>(&b.config<Config>().breaker), b);
 }
 
 void Server::observe(Observed<Server>& o) {

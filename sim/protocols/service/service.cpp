@@ -267,6 +267,8 @@ std::size_t Service::waiting() const {
 }
 
 void Service::badge(const Service& self, Badge& b) {
+  resilience::show_open_breaker(Timer::breaker,
+                                std::get_if<resilience::BreakerSettings>(&b.config<Config>().breaker), b);
   if (self.uses_lease_) {
     if (self.granted_ != 0) b.value({"lease no.", "concesión n.º"}, self.granted_);
     else

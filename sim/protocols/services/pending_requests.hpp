@@ -42,6 +42,7 @@ class PendingRequests {
   std::size_t size() const { return requests_.size(); }
   /// Pairs of id and request, by ascending id.
   auto begin() { return requests_.begin(); }
+  auto begin() const { return requests_.begin(); }
   auto end() { return requests_.end(); }
 
  private:

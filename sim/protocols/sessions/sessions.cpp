@@ -134,7 +134,7 @@ void Sessions::on_message(Ctx& ctx, NodeId from, const serving::AskLoad&) {
 }
 
 void Sessions::badge(const Sessions& self, Badge& b) {
-  b.stock({"sessions", "sesiones"}, self.sessions_.size());
+  b.items({.noun = {"session|sessions", "sesión|sesiones"}, .staying = self.sessions_.size()});
 }
 
 void Sessions::observe(Observed<Sessions>& o) {

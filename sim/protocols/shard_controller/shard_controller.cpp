@@ -57,7 +57,7 @@ void ShardController::observe(Observed<ShardController>& o) {
 }
 
 void ShardController::badge(const ShardController& self, Badge& b) {
-  b.count({"configuration", "configuración"}, self.durable.published.size());
+  b.stored({"configuration", "configuración"}, self.durable.published.size());
 }
 
 }  // namespace netsplit::shard_controller

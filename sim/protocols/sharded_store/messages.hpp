@@ -95,14 +95,21 @@ struct KeyedEntry {
 struct Batch {
   static constexpr std::string_view name = "batch";
   static constexpr std::string_view spanish = "un lote de claves|lotes de claves";
+  static constexpr MessageLook look{.line = {"keys", "claves"},
+                                    .label = {"{keys} {keys:key|keys}", "{keys} {keys:clave|claves}"}};
   /// By which they move; it may come before the keeper's own word.
   Shared<ShardMap> map;
   /// Of all that its sender ever sent.
   std::uint64_t number = 0;
   /// Nothing more comes from there in this epoch.
   bool is_last = false;
+  /// The number of the entries.
+  std::uint32_t keys = 0;
   std::vector<KeyedEntry> entries;
   Bytes value_size;
+  static void fields(Fields<Batch>& f) {
+    f("keys", &Batch::keys, {"the number of keys", "el número de claves"});
+  }
   std::size_t wire_bytes() const {
     return 16 + map->wire_bytes() +
            entries.size() * (sizeof(std::int64_t) + static_cast<std::size_t>(value_size.count));

@@ -58,7 +58,8 @@ void ShardedStore::adopt(Ctx& ctx, const Shared<sharded_store::ShardMap>& map) {
   if (map->epoch <= durable.map->epoch) return;
   const bool has_missed_some = map->epoch > durable.map->epoch + 1;
   durable.map = map;
-  durable.received = 0;
+  durable.received = handed_over_ = 0;
+  received_from_.clear();
   has_shard_ = map->now.has(ctx.self());
   if (has_missed_some && map->before.has(ctx.self())) {
     // Only a shard that has lost its disk misses a change: nobody has anything for it, nor it for others.
@@ -111,6 +112,7 @@ void ShardedStore::send_batch(Ctx& ctx, NodeId to) {
   sharded_store::Batch batch{.map = durable.map,
                              .number = out.number,
                              .is_last = out.keys.empty(),
+                             .keys = static_cast<std::uint32_t>(out.under_way.size()),
                              .value_size = ctx.config().value_size};
   batch.entries.reserve(out.under_way.size());
   for (const std::int64_t key : out.under_way) batch.entries.push_back({key, durable.entries.at(key)});
@@ -127,6 +129,7 @@ void ShardedStore::on_message(Ctx& ctx, NodeId from, const sharded_store::Batch&
   for (const sharded_store::KeyedEntry& moved : batch.entries)
     received += durable.entries.try_emplace(moved.key, moved.entry).second ? 1 : 0;
   durable.received += static_cast<std::uint64_t>(received);
+  received_from_[from] += static_cast<std::uint64_t>(received);
   if (received != 0) ctx.add(0, received);
   if (batch.is_last) erase(durable.awaited, from);
   take_waiting(ctx);
@@ -136,7 +139,7 @@ void ShardedStore::on_message(Ctx& ctx, NodeId from, const sharded_store::Batch&
 void ShardedStore::on_message(Ctx& ctx, NodeId from, const sharded_store::BatchOk& ok) {
   const auto out = outgoing_.find(from);
   if (out == outgoing_.end() || out->second.number != ok.number) return;
-  for (const std::int64_t key : out->second.under_way) durable.entries.erase(key);
+  for (const std::int64_t key : out->second.under_way) handed_over_ += durable.entries.erase(key);
   // How long one takes is known only if it was sent once: else the answer may be to any of its copies.
   if (!out->second.is_repeated) out->second.patience = 2 * (ctx.now() - out->second.since);
   out->second.number = 0;
@@ -201,6 +204,7 @@ void ShardedStore::on_message(Ctx& ctx, NodeId from, const sharded_store::Settle
   durable.moved += settled.received;
   if (!durable.unsettled.empty()) return;
   ctx.disarm(Timer::keeper);
+  ctx.add(2, std::max(Duration{0}, ctx.wall() - durable.changed_at));
   ctx.mark(sharded_store::Resharded{durable.moved}, {{}, {durable.changed}});
   change(ctx);
 }
@@ -227,6 +231,7 @@ void ShardedStore::change(Ctx& ctx) {
     map.keys = keys_by_node(map.now, ctx.config().keys);
     const auto shards = static_cast<std::uint32_t>(map.now.nodes().size());
     durable.changed = ctx.cause();
+    durable.changed_at = ctx.wall();
     if (takes) ctx.mark(sharded_store::Grow{node, shards}, {{}, {heard}});
     else ctx.mark(sharded_store::Shrink{node, shards}, {{}, {heard}});
     const Shared shared(std::move(map));

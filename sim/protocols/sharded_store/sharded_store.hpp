@@ -26,7 +26,8 @@ struct ShardedStore {
       {"one writer a key",
        {"A key is read and written at one node at a time, also while it moves: each register is linearizable.",
         "Una clave se lee y se escribe en un solo nodo a la vez, también mientras se mueve: cada registro es "
-        "linealizable."}},
+        "linealizable."},
+       "register.linearizable"},
       {"old maps do no harm",
        {"A request routed by an old map is executed once, at the key's node.",
         "Una petición encaminada con un mapa antiguo se ejecuta una sola vez, en el nodo de la clave."}}};
@@ -87,7 +88,19 @@ struct ShardedStore {
        {"requests that an old map routed to the wrong node",
         "peticiones que fueron al nodo equivocado por un mapa antiguo"},
        Better::less,
-       "mapas antiguos"}};
+       "mapas antiguos"},
+      {.name = "keys.moving-time",
+       .unit = Unit::duration,
+       .says = {"time from each change of the shards until its last key has moved",
+                "tiempo desde cada cambio de los fragmentos hasta que se ha movido su última clave"},
+       .spanish = "duración de los traslados",
+       .harm = Harm::none,
+       .amount = {"the move takes {}", "el traslado dura {}"}}};
+  static constexpr MainResult main_result{
+      .kind = MainResult::Kind::total,
+      .of = "keys.moved",
+      .says = {"{} {0:key moves|keys move}", "se {0:traslada|trasladan} {0} {0:clave|claves}"},
+      .beside = "keys.moving-time"};
 
   struct Durable {
     Shared<sharded_store::ShardMap> map;
@@ -109,6 +122,7 @@ struct ShardedStore {
     std::uint64_t moved = 0;
     /// When the keeper made the last change.
     EventId changed;
+    WallTime changed_at;
   };
   Durable durable;
 
@@ -156,6 +170,7 @@ struct ShardedStore {
   };
 
   NodeId owner_of(std::int64_t key) const;
+  BadgeItems shown_keys() const;
 
   // Requests.
   /// Leads it to its shard, by the map of this node.
@@ -184,6 +199,9 @@ struct ShardedStore {
 
   /// For the badge.
   NodeId self_ = kNobody;
+  /// For the badge: the keys that have left since the last change, and those that came, by their sender.
+  std::uint64_t handed_over_ = 0;
+  std::map<NodeId, std::uint64_t> received_from_;
   std::deque<Job> line_;
   std::uint64_t accepted_ = 0;
   bool busy_ = false, has_shard_ = false, has_disagreed_ = false;

@@ -77,13 +77,30 @@ std::vector<UserText> ShardedStore::advise(const Config& config, const Surroundi
   return advice;
 }
 
+BadgeItems ShardedStore::shown_keys() const {
+  BadgeItems keys{.noun = {"key|keys", "clave|claves"},
+                  .left = handed_over_,
+                  .arrived = {received_from_.begin(), received_from_.end()},
+                  .is_durable = true};
+  for (const auto& [receiver, out] : outgoing_) keys.leaving += out.keys.size() + out.under_way.size();
+  // A store that has missed a change drops keys, which it may have counted as received.
+  keys.staying = durable.entries.size() - std::min<std::uint64_t>(durable.entries.size(), keys.held());
+  const auto& nodes = durable.map->now.nodes();
+  const auto own = std::ranges::find(nodes, self_);
+  if (own == nodes.end() || durable.awaited.empty()) return keys;
+  const auto due =
+      static_cast<std::uint64_t>(durable.map->keys[static_cast<std::size_t>(own - nodes.begin())]);
+  keys.awaited = due - std::min(due, keys.staying + keys.received());
+  return keys;
+}
+
 void ShardedStore::badge(const ShardedStore& self, Badge& b) {
   // A node without a shard only routes requests.
-  if (!self.has_shard_ && self.durable.entries.empty()) return;
-  b.stock({"keys", "claves"}, self.durable.entries.size());
+  if (!self.has_shard_ && self.durable.entries.empty() && self.handed_over_ == 0) return;
+  b.items(self.shown_keys());
   constexpr Text kWaiting{"waiting", "en cola"};
   if (self.line_.size() >= kLongQueue) b.harm(kWaiting, self.line_.size());
-  else b.count(kWaiting, self.line_.size());
+  else if (!self.line_.empty()) b.count(kWaiting, self.line_.size());
   const auto& placement = self.durable.map->now;
   for (std::size_t i = 0; i < placement.nodes().size(); ++i) {
     if (placement.nodes()[i] != self.self_) continue;

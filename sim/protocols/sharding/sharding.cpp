@@ -242,7 +242,7 @@ void Sharding::on_timer(Ctx& ctx, Timer timer, About subject) {
 }
 
 void Sharding::badge(const Sharding& self, Badge& b) {
-  b.stock({"entities", "entidades"}, self.living_);
+  b.items({.noun = {"entity|entities", "entidad|entidades"}, .staying = self.living_});
   b.value({"shards", "fragmentos"}, self.shards_.size());
   std::vector<BadgeResident> residents;
   for (const auto& [shard, own] : self.shards_)

@@ -54,13 +54,15 @@ struct Sharding : Entities {
   static constexpr Property properties[] = {
       {"no-coordinator",
        "none of all: coordinates",
-       {"there is no coordinator, so a shard that was not requested before cannot be located",
-        "no hay coordinador, así que no se puede localizar un fragmento por el que no se preguntó antes"},
+       {"no node coordinates the shards", "ningún nodo coordina los fragmentos"},
        Better::less,
        "sin coordinador",
        Harm::none,
        MetricRole::no_holder}};
-  static constexpr Holding holdings[] = {{"entity", {"live entities", "entidades vivas"}}};
+  static constexpr Holding holdings[] = {
+      {"entity",
+       {"live entities", "entidades vivas"},
+       {"an entity lives on two nodes at once", "una entidad vive en dos nodos a la vez"}}};
   static constexpr Measure measures[] = {
       {"wait",
        Unit::duration,

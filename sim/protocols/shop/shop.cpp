@@ -87,7 +87,7 @@ void Shop::on_timer(Ctx& ctx, Timer timer, About subject) {
 
 void Shop::badge(const Shop& self, Badge& b) {
   b.digest(self.durable.ledger.digest());
-  b.count({"sold", "vendidos"}, self.durable.ledger.items_sold());
+  b.stored({"sold", "vendidos"}, self.durable.ledger.items_sold());
   b.harm({"void", "anulados"}, self.durable.voided.size());
 }
 

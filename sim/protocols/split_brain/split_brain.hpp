@@ -160,7 +160,10 @@ struct SplitBrain : Downing {
         "No se decide nada mientras la alcanzabilidad sigue cambiando, hasta que "
         "`down-all-when-unstable` da de baja a todos los nodos."}}};
 
-  static constexpr Holding holdings[] = {{"lease", {"leases", "concesiones"}}};
+  static constexpr Holding holdings[] = {
+      {"lease",
+       {"leases", "concesiones"},
+       {"two nodes hold the lease at once", "dos nodos tienen la concesión a la vez"}}};
   static constexpr Property properties[] = {
       {"decided",
        "some of all: has-decided",

@@ -164,9 +164,11 @@ void Swim::observe(Observed<Swim>& o) {
       {"the nodes on its list, including itself: alive or suspected",
        "los nodos de su lista, incluido él mismo: vivos o bajo sospecha"},
       Belief::together);
-  o.nodes("under-suspicion", [](const Swim& s) { return s.members_in(State::suspect); },
-          {"members that have been suspected and have yet to refute it",
-           "miembros de los que se sospecha y que aún no lo han refutado"});
+  o.nodes(
+      "under-suspicion", [](const Swim& s) { return s.members_in(State::suspect); },
+      {"members that have been suspected and have yet to refute it",
+       "miembros de los que se sospecha y que aún no lo han refutado"},
+      Belief::doubted);
   o.nodes(
       "probing",
       [](const Swim& s) { return s.round_.target == kNobody ? NodeSet{} : NodeSet{s.round_.target}; },

@@ -67,4 +67,21 @@ void Swim::on_message(Ctx& ctx, NodeId, const Nack& nack) {
   if (nack.sequence == round_.sequence) ++round_.nacks;
 }
 
+void Swim::badge(const Swim& self, Badge& b) {
+  const NodeSet suspects = self.members_in(State::suspect), removed = self.members_in(State::faulty);
+  b.value({"suspects", "sospecha de"}, Value::set(suspects));
+  if (!removed.empty()) b.value({"has removed", "ha retirado a"}, Value::set(removed));
+  const auto ends = b.deadline(Timer::suspicion);
+  if (!ends || suspects.empty()) return;
+  const LocalTime began = self.suspicions_.empty()
+                              ? *ends - shortest_suspicion(b.config<Config>(), self.order_.size() + 1)
+                              : self.suspicions_.begin()->second.began;
+  if (suspects.size() > 1) b.timer({{"the first suspicion", "la primera sospecha"}, began, *ends});
+  else
+    b.timer({.label = {"the suspicion of {}", "la sospecha sobre {}"},
+             .start = began,
+             .deadline = *ends,
+             .about = suspects.front()});
+}
+
 }  // namespace netsplit::swim

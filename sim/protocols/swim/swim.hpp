@@ -173,6 +173,7 @@ struct Swim : FailureDetector {
   const NodeSet& monitored() const override;
 
   static void observe(Observed<Swim>& o);
+  static void badge(const Swim& self, Badge& b);
 
  private:
   using Ctx = Context<Swim>;

@@ -90,12 +90,21 @@ struct Visitors {
        {"times that a visitor had to log in again although the log-in should still have been valid",
         "veces que un visitante tuvo que volver a iniciar sesión aunque la suya debía seguir siendo válida"},
        Better::less,
-       "sesiones perdidas"},
+       "sesiones perdidas",
+       Harm::by_name,
+       "",
+       MetricRole::anomalies,
+       {"{} {0:log-in is|log-ins are} lost", "se {0:pierde|pierden} {0} {0:sesión|sesiones}"}},
       {"log-outs.ignored",
        Unit::none,
        {"pages that a thief got after the log-out", "páginas que vio un ladrón tras cerrarse la sesión"},
        Better::less,
-       "cierres de sesión ignorados"}};
+       "cierres de sesión ignorados",
+       Harm::by_name,
+       "",
+       MetricRole::anomalies,
+       {"thieves get {} {0:page|pages} after a log-out",
+        "los ladrones ven {} {0:página|páginas} tras cerrarse la sesión"}}};
 
   void on_start(Context<Visitors>& ctx);
   void on_timer(Context<Visitors>& ctx, Timer timer, About subject);

@@ -43,7 +43,9 @@ std::vector<RunReport::Harm> harm_in(const RunEnding& ending, const Blueprint& b
                                      const Story& story) {
   const Vocabulary& vocabulary = *blueprint.expectations->vocabulary;
   std::vector<RunReport::Harm> found;
-  for (const RunEnding::Amount& amount : ending.harms) {
+  std::vector<RunEnding::Amount> amounts = ending.harms;
+  amounts.insert(amounts.end(), ending.anomalies.begin(), ending.anomalies.end());
+  for (const RunEnding::Amount& amount : amounts) {
     const MeasureEntry& entry = ending.entry(amount);
     RunReport::Harm harm{amount_text(ending, amount, blueprint), {}, kForever};
     if (entry.meaning.kind == MeasureKind::state_time) {

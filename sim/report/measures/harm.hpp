@@ -13,8 +13,8 @@ namespace netsplit::batch {
 /// at the end.
 bool is_harm(const MeasureEntry& entry);
 
-/// Lists the violations and data losses of this run in time order: "two clusters for 58 s", "249 confirmed
-/// writes lost".
+/// Lists the violations, data losses and anomalies of this run in time order: "two clusters for 58 s", "249
+/// confirmed writes lost".
 std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& story);
 std::vector<RunReport::Harm> harm_in(const RunEnding& ending, const Blueprint& blueprint, const Story& story);
 

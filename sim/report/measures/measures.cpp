@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "sim/base/shown_name.hpp"
+#include "sim/check/clients.hpp"
 #include "sim/check/vocabulary.hpp"
 #include "sim/report/measures/event_measures.hpp"
 #include "sim/report/measures/main_result.hpp"
@@ -149,6 +150,37 @@ void add_nodes_up(const Scenario& scenario, std::vector<MeasureSource>& sources)
   }
 }
 
+MeasureSource unanswered_source() {
+  constexpr Text kHelp{"requests of running clients that have waited for 5 s or more, at the end",
+                       "peticiones de clientes en marcha que llevan 5 s o más esperando, al final"};
+  MeasureSource source;
+  source.kind = MeasureSource::Kind::unanswered;
+  source.entry = {"requests.still-waiting",
+                  ValueType::number,
+                  Unit::none,
+                  true,
+                  Better::less,
+                  owned(kHelp),
+                  "peticiones aún sin respuesta",
+                  Harm::none,
+                  {.role = MetricRole::unanswered},
+                  true};
+  return source;
+}
+
+std::int64_t long_waiting_requests(const Simulation& simulation) {
+  const std::vector<HistoryInfo>& histories = simulation.judge().plan().vocabulary->histories();
+  std::int64_t count = 0;
+  simulation.judge().measured().operations().for_each([&](const Operation& request) {
+    if (request.outcome != Outcome::invoke || simulation.now() - request.invoked < kShortestStall) return;
+    // A client that has restarted may have forgotten the request.
+    const bool waits =
+        simulation.is_up(request.client) && simulation.nodes().incarnation(request.client) == 0;
+    if (waits && histories[request.history].declared.role != MetricRole::effects) ++count;
+  });
+  return count;
+}
+
 /// The values of a distribution that has some: what protocols measured, or what operations tell.
 Distribution counts_of(const MeasureSource& source, const Simulation& simulation) {
   const Measured& measured = simulation.judge().measured();
@@ -258,7 +290,8 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
                          {},
                          Statistic::mean,
                          {metric.name, metric.type, metric.unit, always_known, better, owned(metric.help),
-                          metric.spanish, metric.harm, meaning}});
+                          metric.spanish, metric.harm, meaning,
+                          metric.at_end_only() && metric.role == MetricRole::anomalies && !asked_for}});
       continue;
     }
     const bool is_of_network = metric.kind == MetricInfo::Kind::measure &&
@@ -279,6 +312,7 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
   }
   add_nodes_up(blueprint.scenario, sources);
   mark_main_result(*plan.vocabulary, sources);
+  if (!plan.vocabulary->histories().empty()) sources.push_back(unanswered_source());
   for (const std::string& name : wanted) {
     const auto is_it = [&](const MeasureSource& source) { return source.entry.name == name; };
     if (auto source = event_source(name, blueprint); source && std::ranges::none_of(sources, is_it))
@@ -311,6 +345,7 @@ std::optional<std::int64_t> measure(const MeasureSource& source, const Simulatio
       return std::llround(mean * static_cast<double>(parts));
     }
     case MeasureSource::Kind::spread: return measure_spread(source, simulation);
+    case MeasureSource::Kind::unanswered: return long_waiting_requests(simulation);
     case MeasureSource::Kind::up: break;
     case MeasureSource::Kind::false_suspicions:
       return static_cast<std::int64_t>(simulation.counters().false_suspicions);

@@ -73,6 +73,8 @@ struct MeasureEntry {
   /// As declared. harm_of() also applies the rules for names.
   Harm harm = Harm::by_name;
   MeasureMeaning meaning{};
+  /// Only results measure it without being asked, and those of releases before 0.5.0 did not.
+  bool is_new_in_results = false;
 };
 
 /// Null if none of the measures has that role.
@@ -117,7 +119,8 @@ struct MeasureSource {
     last_mark,
     began,
     ended,
-    spread
+    spread,
+    unanswered
   };
   Kind kind = Kind::metric;
   /// Position of the metric in the vocabulary, or of the step in the timeline.

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "sim/base/invariant.hpp"
-#include "sim/check/clients.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/report/measures/main_result.hpp"
 
@@ -69,6 +68,10 @@ void add_counts(std::uint32_t measure, const EndingReader::Values& values, RunEn
   if (meaning.is(MeasureKind::ok)) ending.requests.ok += values(measure).value_or(0);
   if (meaning.is(MeasureKind::failed) || meaning.is(MeasureKind::unknown))
     ending.requests.not_ok += values(measure).value_or(0);
+  if (meaning.role == MetricRole::unanswered) ending.requests.waiting = values(measure).value_or(0);
+  if (meaning.role == MetricRole::anomalies &&
+      failing_of((*ending.measures)[measure]) == batch::Failing::none)
+    if (const auto anomaly = amount_above_zero(measure, values)) ending.anomalies.push_back(*anomaly);
   if (meaning.role == MetricRole::members) ending.running_members += values(measure).value_or(0);
   if (meaning.role == MetricRole::killed_members) ending.killed_members = amount_above_zero(measure, values);
   if (meaning.is_outage() && meaning.is(MeasureKind::amount) &&
@@ -76,17 +79,13 @@ void add_counts(std::uint32_t measure, const EndingReader::Values& values, RunEn
     ending.outage = amount_above_zero(measure, values);
 }
 
-std::int64_t long_waiting_requests(const Simulation& simulation) {
-  const std::vector<HistoryInfo>& histories = simulation.judge().plan().vocabulary->histories();
-  std::int64_t count = 0;
-  simulation.judge().measured().operations().for_each([&](const Operation& request) {
-    if (request.outcome != Outcome::invoke || simulation.now() - request.invoked < kShortestStall) return;
-    // A client that has restarted may have forgotten the request.
-    const bool waits =
-        simulation.is_up(request.client) && simulation.nodes().incarnation(request.client) == 0;
-    if (waits && histories[request.history].declared.role != MetricRole::effects) ++count;
-  });
-  return count;
+/// The checkers with which the guarantees of the run's protocols are tested.
+std::vector<std::string> promised_checkers(const Blueprint& blueprint) {
+  std::vector<std::string> names;
+  for (const auto& protocol : blueprint.protocols)
+    for (const Guarantee& guarantee : protocol->guarantees)
+      if (!guarantee.checker.empty()) names.emplace_back(guarantee.checker);
+  return names;
 }
 
 /// The value of a measure. The time in a state that is no harm leaves out the start-up.
@@ -109,7 +108,9 @@ RunEnding::Kind RunEnding::kind() const {
   if (const Amount* harm = worst_harm()) return is_harm(entry(*harm)) ? Kind::violation : Kind::data_lost;
   if (ends_in(MetricRole::stopped)) return Kind::stopped;
   if (!bad_states.empty()) return Kind::bad_state;
-  return requests.not_ok > 0 || outage || killed_members ? Kind::degraded : Kind::well;
+  const bool is_degraded =
+      requests.not_ok + requests.waiting > 0 || outage || killed_members || !anomalies.empty();
+  return is_degraded ? Kind::degraded : Kind::well;
 }
 
 bool RunEnding::has_harm(MetricRole role) const { return amount_with(role, harms, *this) != nullptr; }
@@ -163,14 +164,22 @@ RunEnding EndingReader::read(const Values& values) const {
   return ending;
 }
 
+std::vector<batch::MeasureSource> ending_sources(const Blueprint& blueprint) {
+  return batch::measure_sources(blueprint, promised_checkers(blueprint));
+}
+
 RunEnding ending_of(const Simulation& simulation) {
-  const std::vector<batch::MeasureSource> sources = batch::measure_sources(simulation.blueprint(), {});
+  const std::vector<std::string> promised = promised_checkers(simulation.blueprint());
+  const std::vector<batch::MeasureSource> sources = ending_sources(simulation.blueprint());
   std::vector<batch::MeasureEntry> entries;
   entries.reserve(sources.size());
   for (const batch::MeasureSource& source : sources) entries.push_back(source.entry);
   const EndingReader::Values values = [&](std::uint32_t m) { return after_start_up(sources[m], simulation); };
   RunEnding ending = EndingReader(std::move(entries)).read(values);
-  ending.requests.waiting = long_waiting_requests(simulation);
+  // A stale read or a lost write says more than the verdict of a search, and is found sooner.
+  for (std::uint32_t m = 0; m < sources.size() && ending.anomalies.empty() && ending.harms.empty(); ++m)
+    if (std::ranges::count(promised, sources[m].entry.name) > 0 && values(m) == 0)
+      ending.anomalies.push_back({m, 0});
   if (!ending.main) return ending;
   ending.main->declared = *main_layer(*simulation.judge().plan().vocabulary)->protocol->main_result;
   for (std::uint32_t m = 0; m < sources.size(); ++m)

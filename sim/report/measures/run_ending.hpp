@@ -16,7 +16,7 @@ struct RunEnding {
   /// From the best to the worst.
   enum class Kind : std::uint8_t {
     well,
-    degraded,  ///< requests failed, clients had an outage, or the cluster shut members down
+    degraded,  ///< requests failed, waited or had anomalies, or the cluster shut members down
     bad_state,
     stopped,  ///< no member serves
     data_lost,
@@ -32,7 +32,7 @@ struct RunEnding {
   /// Summed over all histories, without the requests that are still open.
   struct Requests {
     std::int64_t ok = 0, not_ok = 0;
-    /// The open requests of running clients that have waited for kShortestStall. Only a live run has them.
+    /// The open requests of running clients that have waited for kShortestStall.
     std::int64_t waiting = 0;
 
     std::int64_t ended() const { return ok + not_ok; }
@@ -54,6 +54,9 @@ struct RunEnding {
   std::shared_ptr<const std::vector<batch::MeasureEntry>> measures;
   /// Violations and losses of data at any time of the run.
   std::vector<Amount> harms{};
+  /// Stale, wrong or repeated results. A live run without any, and without harm, has the first checker that
+  /// its history fails although a protocol promises it.
+  std::vector<Amount> anomalies{};
   /// The bad states that hold at the end, from the lowest layer up.
   std::vector<Amount> bad_states{};
   /// The time of the longest bad state that is no harm, and that held after the first fault.
@@ -88,6 +91,9 @@ class EndingReader {
   /// For each bad state that is no harm: the positions of its time, and of the time until it first held.
   std::vector<std::pair<std::uint32_t, std::uint32_t>> troubles_;
 };
+
+/// The sources of the measures of a live run's ending, in their order.
+std::vector<batch::MeasureSource> ending_sources(const Blueprint& blueprint);
 
 /// Requires a run that is over. The times in states leave out the start-up, which stored measures include.
 RunEnding ending_of(const Simulation& simulation);

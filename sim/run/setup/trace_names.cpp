@@ -36,6 +36,13 @@ ParcelIn parcel_at(const std::vector<ParcelIn>& parcels, std::size_t i) {
   return i < parcels.size() ? parcels[i] : nullptr;
 }
 
+UserText filled_label(const Text& label, const std::vector<FieldInfo>& declared, const void* body,
+                      const Blueprint& blueprint) {
+  const std::vector<TraceField> fields = read_fields(declared, body, blueprint);
+  return {fill(label.en, "", fields, blueprint, Language::english),
+          fill(label.in(Language::spanish), "", fields, blueprint, Language::spanish)};
+}
+
 }  // namespace
 
 NamedMessage message_of(const Record& r, const Blueprint& blueprint) {
@@ -68,6 +75,20 @@ UserText shown_message(const Record& record, const MessageInfo* message) {
   const UserText name = shown_name(message->name, SpanishNoun(message->spanish).name);
   if (message->parcel == nullptr || record.body == nullptr) return name;
   return with_content(name, message->parcel(record.body)->shown_name());
+}
+
+UserText message_label(const Record& record, const MessageInfo* message, const Blueprint& blueprint) {
+  if (message == nullptr || record.body == nullptr) return {};
+  if (message->look && !message->look->label.empty())
+    return filled_label(message->look->label, message->fields, record.body, blueprint);
+  return message->parcel == nullptr ? UserText{} : parcel_label(*message->parcel(record.body), blueprint);
+}
+
+UserText parcel_label(const Parcel& parcel, const Blueprint& blueprint) {
+  for (const Parcel* one = &parcel; one != nullptr; one = one->inner())
+    if (one->look() != nullptr && !one->look()->label.empty())
+      return filled_label(one->look()->label, one->fields(), one->message(), blueprint);
+  return {};
 }
 
 std::string fault_name(FaultId fault, const Blueprint& blueprint) {
@@ -119,8 +140,10 @@ std::string BlueprintNames::subject(const Record& r) const {
 }
 
 std::string BlueprintNames::caption(const Record& r, Language language) const {
-  if (const MessageInfo* message = message_of(r, *blueprint_).message)
-    return shown_message(r, message).in(language);
+  if (const MessageInfo* message = message_of(r, *blueprint_).message) {
+    const UserText label = message_label(r, message, *blueprint_);
+    return (label.empty() ? shown_message(r, message) : label).in(language);
+  }
   const ProtocolInfo* p = protocol(r.layer);
   if (r.kind != RecordKind::mark || p == nullptr || r.index >= p->marks.size()) return subject(r);
   const MarkInfo& mark = p->marks[r.index];

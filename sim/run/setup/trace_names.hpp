@@ -43,6 +43,9 @@ NamedMessage message_of(const Record& record, const Blueprint& blueprint);
 std::string message_name(const Record& record, const MessageInfo* message);
 /// The same for people: "datos (nota)".
 UserText shown_message(const Record& record, const MessageInfo* message);
+/// The content of a message as its MessageLook::label gives it, or as that of a message in it. May be empty.
+UserText message_label(const Record& record, const MessageInfo* message, const Blueprint& blueprint);
+UserText parcel_label(const Parcel& parcel, const Blueprint& blueprint);
 
 /// "steps by hand" apart, the name that the scenario gives to a step.
 std::string fault_name(FaultId fault, const Blueprint& blueprint);
