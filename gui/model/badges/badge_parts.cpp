@@ -4,13 +4,13 @@
 #include <bit>
 #include <cmath>
 #include <map>
-#include <tuple>
 
 #include "sim/base/display.hpp"
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/size_text.hpp"
 #include "sim/run/setup/field_text.hpp"
+#include "sim/run/setup/trace_names.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui {
@@ -19,10 +19,7 @@ namespace {
 using PartKind = BadgeLine::Kind;
 using ItemLook = BadgeItem::Look;
 
-constexpr Text kWritesLabel{"writes", "escrituras"},
-    kSharedWrites{"{0} {0:write|writes}", "{0} {0:escritura|escrituras}"},
-    kOnlyHere{"{} only here", "{} solo aquí"}, kMissingWrites{"{} missing", "{0:falta|faltan} {0}"},
-    kShardLabel{"shard {}", "frag. {}"};
+constexpr Text kWritesLabel{"writes", "escrituras"}, kShardLabel{"shard {}", "frag. {}"};
 constexpr Text kBadgeNodes{"{} nodes", "{} nodos"};
 
 /// A longer list of nodes is only counted. In bytes.
@@ -34,8 +31,23 @@ constexpr Duration kRefusalStays = std::chrono::seconds{1};
 
 UserText amount_words(std::uint64_t count) { return both(count_text(static_cast<std::int64_t>(count))); }
 
+/// A cell for each message that is held back. It has no entries unless each message has a label.
+BadgeLine held_cells(const BadgeQueue& queue, const Blueprint& blueprint) {
+  BadgeLine line{.kind = PartKind::set,
+                 .label = say(queue.label),
+                 .earlier = queue.length - std::min<std::uint64_t>(queue.length, queue.held.size()),
+                 .keeps_colours = true};
+  for (const Parcel& parcel : queue.held) {
+    const UserText label = parcel_label(parcel, blueprint);
+    if (label.empty()) return {};
+    line.entries.push_back({.text = label.en, .shown = label, .look = ItemLook::unsettled});
+  }
+  return line;
+}
+
 /// `longest` gives the scale of a bar without a limit.
-void add_queue(const Badge& declared, std::uint64_t longest, StateBadge& badge) {
+void add_queue(const Badge& declared, std::uint64_t longest, const Simulation& simulation,
+               StateBadge& badge) {
   const BadgeQueue& queue = *declared.queue();
   const bool holds_messages = queue.workers == 0, has_bar = badge.bar() != nullptr;
   if (badge.queue || (holds_messages && queue.length == 0)) return;
@@ -45,7 +57,10 @@ void add_queue(const Badge& declared, std::uint64_t longest, StateBadge& badge) 
                  queue.workers,
                  queue.served,
                  queue.refused,
-                 queue.refused_at && declared.now() - *queue.refused_at <= kRefusalStays};
+                 queue.refused_at && declared.now() - *queue.refused_at <= kRefusalStays,
+                 simulation.nodes().is_paused(declared.self())};
+  if (BadgeLine cells = held_cells(queue, simulation.blueprint()); !cells.entries.empty())
+    return badge.lines.push_back(std::move(cells));
   const auto add = [&](PartKind kind, const Text& label, std::uint64_t count) -> BadgeLine& {
     badge.lines.push_back({.kind = kind,
                            .label = say(label),
@@ -93,47 +108,13 @@ void add_timers(const LayerBadge& layer, const Simulation& simulation, StateBadg
   }
 }
 
-std::uint64_t length_of_log(const BadgeWrites& log) {
-  return log.stretches.empty() ? 0 : log.stretches.back().last;
-}
-
-std::uint64_t common_writes(const BadgeWrites& a, const BadgeWrites& b) {
-  std::uint64_t common = 0;
-  for (const BadgeWrites::Stretch& own : a.stretches)
-    for (const BadgeWrites::Stretch& other : b.stretches)
-      if (own.history == other.history) common = std::max(common, std::min(own.last, other.last));
-  return common;
-}
-
-void add_writes(NodeId node, const std::map<NodeId, const BadgeWrites*>& logs, const Simulation& simulation,
-                StateBadge& badge) {
-  const BadgeWrites& own = *logs.at(node);
-  const std::uint64_t length = length_of_log(own);
-  WritesLook look{.is_source = own.is_source && simulation.is_up(node),
-                  .shared = logs.size() == 1 ? length : 0,
-                  .is_alone = true};
-  for (const auto& [other, log] : logs) {
-    if (other == node) continue;
-    const std::uint64_t common = common_writes(own, *log), missing = length_of_log(*log) - common;
-    look.shared = std::max(look.shared, common);
-    if (missing > look.missing) std::tie(look.missing, look.ahead) = std::pair{missing, other};
-    look.is_alone = look.is_alone && !(simulation.is_up(other) && simulation.reaches(node, other));
-  }
-  look.only_here = length - look.shared;
+void add_writes(const WritesLook& look, StateBadge& badge) {
   badge.writes = look;
-  BadgeLine cells{.kind = PartKind::writes};
-  const auto add = [&](const Text& words, std::uint64_t count, ItemLook cell) {
-    cells.entries.push_back({.shown = say(words, amount_words(count)), .look = cell});
-  };
-  add(kSharedWrites, look.shared, ItemLook::plain);
-  if (look.only_here > 0)
-    add(kOnlyHere, look.only_here, look.is_alone || !look.is_source ? ItemLook::harm : ItemLook::unsettled);
-  else if (look.missing > 0) add(kMissingWrites, look.missing, ItemLook::missing);
   badge.lines.insert(badge.lines.begin(), {{.kind = PartKind::count,
                                             .label = say(kWritesLabel),
-                                            .value = amount_words(length),
+                                            .value = amount_words(look.length),
                                             .is_summary = true},
-                                           cells});
+                                           {.kind = PartKind::writes, .writes = look}});
 }
 
 /// The highest shown layer with residents counts.
@@ -175,28 +156,29 @@ void add_resident_lines(StateBadge& badge) {
 
 void add_parts(const std::vector<std::vector<LayerBadge>>& read, const Simulation& simulation,
                std::vector<StateBadge>& badges) {
-  std::map<NodeId, const BadgeWrites*> logs;
+  std::map<NodeId, const Badge*> logs;
   std::map<std::string_view, std::size_t> homes;
   std::uint64_t longest = 0;
   for (std::uint32_t n = 0; n < read.size(); ++n) {
     take_residents(read[n], simulation.blueprint(), badges[n]);
     for (const ResidentLook& one : badges[n].residents) homes[one.key] += simulation.is_up(NodeId{n}) ? 1 : 0;
     for (const auto& [badge, is_shown] : read[n]) {
-      if (is_shown && badge.writes()) logs[NodeId{n}] = &*badge.writes();
+      if (is_shown && badge.writes()) logs[NodeId{n}] = &badge;
       if (badge.queue()) longest = std::max(longest, badge.queue()->length);
     }
   }
+  for (const auto& [node, look] : compare_writes(logs, simulation)) add_writes(look, badges[node.index()]);
   for (std::uint32_t n = 0; n < read.size(); ++n) {
     StateBadge& badge = badges[n];
-    if (logs.contains(NodeId{n})) add_writes(NodeId{n}, logs, simulation, badge);
     if (!simulation.is_up(NodeId{n})) continue;
     for (ResidentLook& one : badge.residents) one.is_twice = homes[one.key] > 1;
     add_resident_lines(badge);
     for (const auto& [declared, is_shown] : read[n]) {
       if (declared.queue() && (is_shown || declared.queue()->workers == 0))
-        add_queue(declared, longest, badge);
+        add_queue(declared, longest, simulation, badge);
       if (!declared.state().empty()) badge.state = say(declared.state());
-      if (!is_shown) continue;
+      // The messages that a hidden layer holds back are drawn, so their reason counts too.
+      if (!is_shown && !(declared.queue() && !declared.queue()->held.empty())) continue;
       badge.captions.insert(badge.captions.end(), declared.captions().begin(), declared.captions().end());
     }
     for (const LayerBadge& layer : read[n]) add_timers(layer, simulation, badge);

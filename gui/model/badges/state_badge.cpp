@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "gui/model/badges/badge_parts.hpp"
+#include "gui/model/badges/counted_parts.hpp"
 #include "gui/model/badges/state_badge_facts.hpp"
 #include "sim/base/say.hpp"
 #include "sim/node/badge.hpp"
@@ -24,7 +25,7 @@ constexpr std::size_t kMostTimedNodes = 48;
 bool has_body(const Badge& badge) {
   return !badge.values().empty() || badge.bar() || !badge.rows().empty() ||
          !badge.entries_heading().empty() || badge.digest() || badge.queue() || badge.writes() ||
-         !badge.residents_noun().empty() || !badge.parts().empty();
+         badge.tally() || badge.vector() || !badge.residents_noun().empty() || !badge.parts().empty();
 }
 
 Badge read_badge(const Simulation& simulation, NodeId node, LayerId layer) {
@@ -95,6 +96,16 @@ void append_badge(StateBadge& badge, const StateBadge& part) {
   badge.is_stock = badge.is_stock || part.is_stock;
 }
 
+BadgeLine::Kind line_kind(Badge::Labelled::Kind kind) {
+  switch (kind) {
+    case Badge::Labelled::Kind::state: return BadgeLine::Kind::value;
+    case Badge::Labelled::Kind::harm: return BadgeLine::Kind::harm;
+    case Badge::Labelled::Kind::count:
+    case Badge::Labelled::Kind::stored: break;
+  }
+  return BadgeLine::Kind::count;
+}
+
 /// Turns the badges of all nodes into lines. Gaps and the scale of bars depend on the other nodes.
 class BadgeWriter {
  public:
@@ -122,11 +133,12 @@ class BadgeWriter {
       using Kind = Badge::Labelled::Kind;
       ++made.shape.lines;
       if (value.kind == Kind::harm && value.value.number == 0) continue;
-      made.lines.push_back({value.kind == Kind::harm    ? BadgeLine::Kind::harm
-                            : value.kind == Kind::count ? BadgeLine::Kind::count
-                                                        : BadgeLine::Kind::value,
-                            say(value.label), value.word.empty() ? words(value.value) : say(value.word)});
-      if (value.kind == Kind::harm && value.value.unit == Unit::none)
+      made.lines.push_back({line_kind(value.kind), say(value.label),
+                            value.word.empty() ? words(value.value) : say(value.word)});
+      made.lines.back().is_stored = value.kind == Kind::stored;
+      made.lines.back().is_number = value.kind != Kind::state && value.value.type == ValueType::number &&
+                                    value.value.unit == Unit::none;
+      if (made.lines.back().is_number)
         made.lines.back().count = static_cast<std::uint64_t>(value.value.number);
     }
     made.shape.has_scene_line = made.digest || (made.is_stock && badge.residents_noun().empty());
@@ -227,6 +239,12 @@ class BadgeWriter {
 
 }  // namespace
 
+std::uint64_t ItemsLook::received() const {
+  std::uint64_t sum = 0;
+  for (const auto& [owner, count] : arrived) sum += count;
+  return sum;
+}
+
 const BadgeLine* StateBadge::bar() const {
   const auto found = std::ranges::find_if(lines, &BadgeLine::is_bar);
   return found == lines.end() ? nullptr : &*found;
@@ -287,11 +305,13 @@ std::vector<StateBadge> state_badges(const Simulation& simulation) {
     badge.parts.clear();
     badge.ties.clear();
     // A node that is down has no queue and no load.
-    std::erase_if(badge.lines,
-                  [](const BadgeLine& line) { return line.is_bar() || line.kind == BadgeLine::Kind::count; });
+    std::erase_if(badge.lines, [](const BadgeLine& line) {
+      return line.is_bar() || (line.kind == BadgeLine::Kind::count && !line.is_stored);
+    });
     // Other nodes take over a stock, so mark_changes() shows it only until the next stop.
     if (badge.is_stock) badge = {};
   }
+  add_counted_parts(read, simulation, badges);
   add_parts(read, simulation, badges);
   return badges;
 }

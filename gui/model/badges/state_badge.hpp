@@ -5,10 +5,13 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "gui/model/badges/replicated_writes.hpp"
 #include "sim/base/text.hpp"
 #include "sim/node/badge.hpp"
+#include "sim/pictures/colours.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit::gui {
@@ -40,6 +43,7 @@ struct QueueLook {
   std::uint64_t length = 0, places = 0, in_service = 0, workers = 0, served = 0, refused = 0;
   /// It has refused a request in the last second.
   bool is_refusing = false;
+  bool is_paused = false;
   friend bool operator==(const QueueLook&, const QueueLook&) = default;
 };
 
@@ -52,16 +56,20 @@ struct TimerLook {
   std::vector<BadgeTimer::Phase> before{}, after{};
 };
 
-/// A replicated log, compared with those of the other nodes.
-struct WritesLook {
-  bool is_source = false;
-  /// Its writes that another node has too, and the others.
-  std::uint64_t shared = 0, only_here = 0;
-  /// The writes of the node `ahead` that it lacks.
-  std::uint64_t missing = 0;
-  NodeId ahead = kNobody;
-  /// No running node with such a log can hear it.
-  bool is_alone = false;
+/// As BadgeItems.
+struct ItemsLook {
+  UserText singular{}, plural{};
+  NodeId node = kNobody;
+  std::uint64_t staying = 0, leaving = 0, left = 0;
+  std::vector<std::pair<NodeId, std::uint64_t>> arrived{};
+  std::uint64_t awaited = 0;
+  /// The most that any node draws, which gives all dots one scale.
+  std::uint64_t most = 0;
+  bool is_up = true;
+
+  std::uint64_t received() const;
+  std::uint64_t held() const { return staying + leaving + received(); }
+  friend bool operator==(const ItemsLook&, const ItemsLook&) = default;
 };
 
 struct ResidentLook {
@@ -86,11 +94,13 @@ struct BadgeLine {
     lost_bar,
     queue,
     timer,
-    writes
+    writes,
+    items,
+    vector
   };
   Kind kind = Kind::value;
   UserText label{}, value{};
-  /// Only for a log or a set.
+  /// Only for a log, a set or a vector. In a vector, an entry has a node's name and its count as `version`.
   std::vector<BadgeItem> entries{};
   /// The number of entries before these.
   std::size_t earlier = 0;
@@ -101,7 +111,7 @@ struct BadgeLine {
   UserText was{};
   /// Only for a bar: it has a limit, and has reached it.
   bool is_full = false;
-  /// It repeats in words what a large card draws as a queue or as writes.
+  /// It repeats in words what a large card draws as a queue, as writes or as items.
   bool is_summary = false;
   QueueLook queue{};
   /// Only for a log: the longest entry of all nodes, which gives all cells their width.
@@ -111,6 +121,16 @@ struct BadgeLine {
   /// A value with another look is a cell. `shard` stands before it.
   BadgeItem::Look look = BadgeItem::Look::plain;
   UserText shard{};
+  /// Only for the bar of a tally: the count that it must reach.
+  std::uint64_t needed = 0;
+  /// A count that is on the disk; a count without a unit, which `count` has too.
+  bool is_stored = false, is_number = false;
+  WritesLook writes{};
+  ItemsLook items{};
+  /// Only for writes: the colour of the node's side.
+  Paint colour = Paint::accent;
+  /// Only for items: they have the colours of their first owners.
+  bool has_owners = false;
 
   bool is_bar() const { return kind == Kind::bar || kind == Kind::lost_bar; }
   bool shows_changes() const {
@@ -131,7 +151,7 @@ struct BadgeShape {
 };
 
 struct StateBadge {
-  /// Empty if the node is down or has nothing to show.
+  /// A node that is down keeps its values, its cells and what it has stored.
   std::vector<BadgeLine> lines;
   BadgeShape shape;
   /// The protocol declares these two (sim/node/badge.hpp).
@@ -145,6 +165,7 @@ struct StateBadge {
   std::optional<QueueLook> queue{};
   std::vector<TimerLook> timers{};
   std::optional<WritesLook> writes{};
+  std::optional<ItemsLook> items{};
   /// A node that is down lists its last residents.
   Text residents_noun{};
   std::vector<ResidentLook> residents{};

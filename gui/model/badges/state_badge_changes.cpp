@@ -53,8 +53,10 @@ void mark_line(BadgeLine& line, const BadgeLine* before) {
 
 void show_lost_stock(StateBadge& badge, const StateBadge& before, const BadgeLine& bar) {
   badge.shape = before.shape;
-  badge.lines = {{BadgeLine::Kind::harm, say(kBadgeHeld), bar.value}, bar};
-  badge.lines.back().kind = BadgeLine::Kind::lost_bar;
+  badge.lines.insert(badge.lines.begin(), {{BadgeLine::Kind::harm, say(kBadgeHeld), bar.value}, bar});
+  badge.lines[1].kind = BadgeLine::Kind::lost_bar;
+  // A large card has the dots of the items that are on the disk.
+  badge.lines[0].is_summary = badge.lines[1].is_summary = badge.items.has_value();
   for (const BadgeLine& line : before.lines)
     if (line.kind == BadgeLine::Kind::value) badge.lines.push_back(line);
 }
@@ -63,6 +65,10 @@ UserText entries_in_words(const BadgeLine& line) {
   UserText all = line.earlier == 0 ? UserText{} : say(kBadgeEarlier, line.earlier);
   std::size_t gaps = 0;
   for (const BadgeItem& item : line.entries) {
+    if (line.kind == BadgeLine::Kind::vector) {
+      all = joined(all, ", ", both(item.text + " " + count_text(item.version)));
+      continue;
+    }
     gaps += item.text.empty() ? 1 : 0;
     all = joined(all, ", ",
                  item.change == ItemChange::none
@@ -122,7 +128,8 @@ void mark_changes(std::vector<StateBadge>& badges, const std::vector<StateBadge>
     // The tray shows the residents that a node has lost.
     if (stock == nullptr || !before[n].residents_noun.empty()) continue;
     badge.stock_before = stock->count;
-    if (badge.lines.empty() && stock->count > 0) show_lost_stock(badge, before[n], *stock);
+    const bool is_down = badge.lines.empty() || (badge.items && !badge.items->is_up);
+    if (is_down && stock->count > 0) show_lost_stock(badge, before[n], *stock);
   }
 }
 
@@ -137,7 +144,8 @@ BadgeLine without_marks(BadgeLine line) {
 UserText badge_sentence(const StateBadge& badge, bool with_changes) {
   UserText sentence, values_heading;
   for (const BadgeLine& marked : badge.lines) {
-    if (marked.is_bar() || marked.kind == BadgeLine::Kind::queue || marked.kind == BadgeLine::Kind::writes)
+    if (marked.is_bar() || marked.kind == BadgeLine::Kind::queue || marked.kind == BadgeLine::Kind::writes ||
+        marked.kind == BadgeLine::Kind::items)
       continue;
     if (marked.kind == BadgeLine::Kind::heading && &marked == badge.lines.data()) {
       values_heading = marked.value;

@@ -25,6 +25,8 @@ namespace {
 constexpr Text kEndAllRun{"all run", "todos activos"};
 constexpr Text kEndAllStop{"all stop", "paran todos"};
 constexpr Text kEndLeft{"{} left", "{0:queda|quedan} {0}"};
+constexpr Text kEndWaiting{"requests hang", "peticiones colgadas"},
+    kEndAnomalies{"wrong results", "resultados erróneos"};
 constexpr Text kEndDataLost{"data lost", "datos perdidos"};
 constexpr Text kEndFailed{"{} fail", "falla el {}"};
 constexpr Text kEndRange{"{}–{} % fail", "{}–{} % fallos"};
@@ -96,6 +98,18 @@ void show_requests(Ending& ending) {
     ending.detail = joined(requests_text(requests), "; ", ending.detail);
 }
 
+/// No request of such a run need fail, but its clients are not served well.
+void show_costs(Ending& ending, const Blueprint& blueprint) {
+  const RunEnding& run = *ending.run;
+  const UserText cost =
+      run.anomalies.empty() ? waiting_text(run.requests) : amount_text(run, run.anomalies.front(), blueprint);
+  if (ending.failed == 0.0) {
+    ending.brief = say(run.anomalies.empty() ? kEndWaiting : kEndAnomalies);
+    ending.tone = Paint::wait;
+  }
+  ending.detail = joined(cost, "; ", ending.detail);
+}
+
 Ending summed_up(const Simulation& simulation, const Tier& tier) {
   Ending ending = survivors_in(simulation, tier);
   const RunEnding& run = ending.run.emplace(netsplit::ending_of(simulation));
@@ -120,6 +134,7 @@ Ending summed_up(const Simulation& simulation, const Tier& tier) {
   } else if (run.requests.not_ok > 0 || (has_clients && run.requests.ok > 0)) {
     show_requests(ending);
   }
+  if (!run.anomalies.empty() || run.requests.waiting > 0) show_costs(ending, blueprint);
   if (!run.bad_states.empty() && (ending.tone == Paint::dim || ending.tone == Paint::accent))
     ending.tone = Paint::wait;
   return ending;

@@ -57,6 +57,8 @@ std::vector<SeedStudy::Figure> SeedStudy::figures_of(const Simulation& run) {
                        static_cast<double>(amount.value)});
   };
   for (const RunEnding::Amount& harm : ending.harms) add(harm, Kind::harm);
+  for (const RunEnding::Amount& anomaly : ending.anomalies)
+    if (anomaly.value > 0) add(anomaly, Kind::harm);
   if (ending.requests.ended() > 0)
     figures.push_back({{"failed", say(kStudyFailed), Kind::failures}, ending.requests.failed_share()});
   if (ending.requests.waiting > 0)
@@ -65,7 +67,7 @@ std::vector<SeedStudy::Figure> SeedStudy::figures_of(const Simulation& run) {
   if (ending.main && ending.main->value)
     add({ending.main->measure, ending.main->is_only_start ? 0 : *ending.main->value}, Kind::main);
   if (ending.main) {
-    const auto sources = batch::measure_sources(run.blueprint(), {});
+    const auto sources = ending_sources(run.blueprint());
     const batch::MeasureSource& main = sources[ending.main->measure];
     for (std::uint32_t m = 0; m < sources.size() && main.entry.meaning.role == MetricRole::response_time; ++m)
       if (sources[m].kind == main.kind && sources[m].of == main.of && sources[m].statistic == Statistic::mean)

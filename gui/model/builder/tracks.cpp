@@ -104,8 +104,9 @@ Track running_track(const NodeSet& nodes, const Recording& run) {
 Track condition_track(const Lesson::Condition& condition) {
   Track track{condition.name};
   for (const auto& [begin, end] : condition.spans)
-    track.bars.push_back(
-        {{begin, end}, end == kForever ? condition.name : both(to_three_digits(end - begin)), Paint::wait});
+    track.bars.push_back({{begin, end},
+                          end == kForever ? condition.name : both(to_three_digits(end - begin)),
+                          condition.is_harm ? Paint::harm : Paint::wait});
   return track;
 }
 

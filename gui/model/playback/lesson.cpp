@@ -116,7 +116,6 @@ NodeSet idle_victims(const Recording& recording) {
 
 std::vector<Lesson::Condition> conditions_of(const Simulation& run, const Story& story) {
   std::vector<Lesson::Condition> conditions;
-  std::vector<bool> harms;
   const auto& properties = run.judge().plan().vocabulary->properties();
   const SimTime end = run.now();
   const bool is_about_replicas = has_badges(run.blueprint()) && are_equals(look(run));
@@ -130,9 +129,12 @@ std::vector<Lesson::Condition> conditions_of(const Simulation& run, const Story&
         properties[p].home->badge == nullptr)
       continue;
     const std::vector<LaneLog::Change>& changes = story.lanes().property(p);
-    Lesson::Condition condition{pictured_name(properties[p].name, properties[p].spanish),
-                                {std::string(properties[p].says.en), std::string(properties[p].says.es)},
-                                {}};
+    Lesson::Condition condition{
+        pictured_name(properties[p].name, properties[p].spanish),
+        {std::string(properties[p].says.en), std::string(properties[p].says.es)},
+        {},
+        is_harm,
+        properties[p].role == MetricRole::two_holders || properties[p].role == MetricRole::second_writer};
     Duration held{0};
     for (std::size_t i = 0; i < changes.size(); ++i) {
       if (changes[i].to != LaneState::on) continue;
@@ -145,11 +147,10 @@ std::vector<Lesson::Condition> conditions_of(const Simulation& run, const Story&
     // What lasts less than a pixel is not seen, and is no alarm.
     if (held <= (end - kStart) / 200 || held >= end - kStart) continue;
     conditions.push_back(std::move(condition));
-    harms.push_back(is_harm);
   }
   // Two of what there should be one of are the last to go.
   for (std::size_t i = conditions.size(); i-- > 0 && conditions.size() > kMostConditions;)
-    if (!harms[i]) conditions.erase(conditions.begin() + static_cast<std::ptrdiff_t>(i));
+    if (!conditions[i].is_harm) conditions.erase(conditions.begin() + static_cast<std::ptrdiff_t>(i));
   if (conditions.size() > kMostConditions) conditions.resize(kMostConditions);
   return conditions;
 }

@@ -44,6 +44,8 @@ struct Lesson {
     UserText says;
     /// From when to when, in the order of time.
     std::vector<std::pair<SimTime, SimTime>> spans;
+    /// It must never hold; it means that two nodes have a unique role.
+    bool is_harm = false, has_two_holders = false;
     bool holds_at(SimTime t) const;
   };
 

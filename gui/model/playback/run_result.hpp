@@ -12,7 +12,8 @@
 namespace netsplit::gui {
 
 struct RunResult {
-  /// The gravest fact, and the others. Both begin in lower case. Only `rest` may be empty.
+  /// The harm that lasts or else the gravest fact, and the next one. Each is a sentence in lower case,
+  /// without a full stop. Only `rest` may be empty.
   UserText lead{}, rest{};
   bool is_bad = false;
   /// A condition that is false at the end because of `lead`. May be empty.
@@ -21,8 +22,11 @@ struct RunResult {
   std::optional<std::size_t> expectation{};
   /// The words for a run in which the subject holds. Empty if that run only has a smaller number.
   UserText cured{};
+  /// The facts for which the line has no room, in the same form and order.
+  std::vector<UserText> others{};
 
   bool has_reason() const { return !condition.empty() || expectation.has_value(); }
+  /// All facts.
   UserText whole() const;
 };
 

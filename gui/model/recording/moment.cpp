@@ -18,7 +18,7 @@ constexpr Text kHeldTwice{"on two nodes", "en dos nodos"};
 
 /// Where the stacks of a group say what their nodes believe; kNoLayer where they do not.
 struct Sources {
-  FieldRef together, failed, watched, leader, connected, disconnected;
+  FieldRef together, failed, watched, leader, connected, disconnected, doubted;
   /// Flags, top of the stack first.
   std::vector<FieldRef> flags;
   /// The topmost flag of which a protocol says that two at once are wrong.
@@ -91,6 +91,7 @@ class Looker {
           case Belief::leader: take(found.leader); break;
           case Belief::connected: take(found.connected); break;
           case Belief::disconnected: take(found.disconnected); break;
+          case Belief::doubted: take(found.doubted); break;
           case Belief::none: break;
         }
         if (is_shown && observations[i].name == blueprint_.protocols[layer.index()]->appearance.state)
@@ -238,6 +239,7 @@ class Looker {
 
   void believe(NodeId id, const Sources& from, NodeLook& look) const {
     if (runs(id, from.failed)) look.failed = simulation_.read(id, from.failed).nodes;
+    if (runs(id, from.doubted)) look.doubted = simulation_.read(id, from.doubted).nodes;
     if (runs(id, from.leader)) {
       const NodeSet leader = simulation_.read(id, from.leader).nodes;
       if (!leader.empty()) look.leader = leader.front();

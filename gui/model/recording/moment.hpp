@@ -38,6 +38,8 @@ struct NodeLook {
   NodeSet together;
   /// Whom it holds for failed.
   NodeSet failed;
+  /// The members of its group that it suspects.
+  NodeSet doubted;
   /// The nodes that it watches for failures; nothing if it watches everybody.
   std::optional<NodeSet> watched;
   /// Whom it follows: kNobody if nobody, or if nothing of it tells.

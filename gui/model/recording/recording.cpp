@@ -153,6 +153,17 @@ std::uint16_t Recorder::name_of(const Record& record, const MessageInfo* message
   return place;
 }
 
+std::uint32_t Recorder::label_of(const Record& record, const MessageInfo* message) {
+  UserText label = message_label(record, message, *recording_.blueprint);
+  if (label.empty()) return kNone;
+  if (const auto known = label_places_.find(label.en); known != label_places_.end()) return known->second;
+  if (recording_.labels.size() == Recording::kMostLabels) return kNone;
+  const auto place = static_cast<std::uint32_t>(recording_.labels.size());
+  label_places_.emplace(label.en, place);
+  recording_.labels.push_back(std::move(label));
+  return place;
+}
+
 std::uint32_t Recorder::ordinal_of(const Record& record, const Flight& flight, const MessageInfo* message) {
   // A second copy is the same message to whoever counts them, and so is what was held and goes on.
   if (record.kind == RecordKind::duplicated)
@@ -181,6 +192,7 @@ std::uint32_t Recorder::add_flight(const Record& record, std::uint32_t entry) {
   const MessageInfo* message = message_of(record, *recording_.blueprint).message;
   flight.name = name_of(record, message);
   flight.message = message;
+  flight.label = label_of(record, message);
   flight.ordinal = ordinal_of(record, flight, message);
   if (flight.from != flight.to && record.b < kLargeMessage) ++recording_.small_of_name[flight.name];
   recording_.flights.push_back(flight);

@@ -62,6 +62,8 @@ struct Flight {
   SimTime waits_from = kForever;
   /// Its declaration, which the blueprint keeps. May be null.
   const MessageInfo* message = nullptr;
+  /// Its position among the recording's labels, or kNone.
+  std::uint32_t label = kNone;
 };
 
 /// A fault acted, or a node was not what it should be.
@@ -77,7 +79,7 @@ struct Band {
   std::uint32_t occurrence = 0;
 };
 
-/// A message of so many bytes is drawn as large as it is beside others: a lorry among cars.
+/// A message of so many bytes has a label with its size.
 inline constexpr std::int64_t kLargeMessage = 100'000;
 
 struct RecordingLimits {
@@ -96,6 +98,9 @@ struct Recording {
   /// In the order in which they were sent.
   std::vector<Flight> flights;
   std::vector<std::string> message_names;
+  /// The different labels of the messages. Beyond kMostLabels, a message with a new one has none.
+  std::vector<UserText> labels;
+  static constexpr std::size_t kMostLabels = 10'000;
   /// By name: how many went from one node to another and were not large.
   std::vector<std::uint32_t> small_of_name;
   /// The sentences of marks, in which names of nodes stand between marks (base/name_marks.hpp).
@@ -164,6 +169,7 @@ class Recorder final : public Observer {
   std::uint32_t add_flight(const Record& record, std::uint32_t entry);
   std::uint32_t end_flight(const Record& record, std::uint32_t entry);
   std::uint16_t name_of(const Record& record, const MessageInfo* message);
+  std::uint32_t label_of(const Record& record, const MessageInfo* message);
   std::uint32_t ordinal_of(const Record& record, const Flight& flight, const MessageInfo* message);
   void open(Band::Kind kind, const Record& record);
   void close(Band::Kind kind, const Record& record);
@@ -176,6 +182,8 @@ class Recorder final : public Observer {
   Recording recording_;
   /// By sender, receiver and kind of message: how many there were.
   std::map<std::tuple<NodeId, NodeId, const MessageInfo*>, std::uint32_t> sent_;
+  /// By its English words: the position of each label.
+  std::map<std::string, std::uint32_t> label_places_;
 };
 
 }  // namespace netsplit::gui

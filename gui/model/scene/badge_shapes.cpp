@@ -5,6 +5,8 @@
 
 #include "gui/model/scene/cells.hpp"
 #include "gui/model/scene/gauges.hpp"
+#include "gui/model/scene/item_dots.hpp"
+#include "gui/model/scene/writes_bar.hpp"
 #include "sim/base/say.hpp"
 #include "sim/words/words.hpp"
 
@@ -14,8 +16,8 @@ namespace {
 using LineKind = BadgeLine::Kind;
 
 constexpr Lettering kLabelLetters{14, Paint::dim}, kValueLetters{16, Paint::text, true, Align::right},
-    kFormerLetters{13, Paint::dim, false, Align::right, true};
-constexpr double kValueGap = 8, kTimerBar = 10, kShardWidth = 58, kWidestList = 190, kWidestResidents = 140;
+    kFormerLetters{14, Paint::dim, false, Align::right, true};
+constexpr double kValueGap = 8, kTimerBar = 10, kShardWidth = 62, kWidestList = 190, kWidestResidents = 140;
 
 bool is_list(const BadgeLine& line) { return line.kind == LineKind::log || line.kind == LineKind::set; }
 bool has_worker(const BadgeLine& line, bool is_large) { return is_large && line.queue.workers > 0; }
@@ -50,7 +52,7 @@ void draw_bar(const BadgeLine& line, const Box& room, Shapes& shapes) {
 void draw_resident(const BadgeLine& line, Box room, bool is_large, Shapes& shapes) {
   if (is_large && !line.shard.empty())
     shapes.push_back(
-        text_shape(line.shard, room.take_left(kShardWidth).take_left(kShardWidth - 3), {13, Paint::dim}));
+        text_shape(line.shard, room.take_left(kShardWidth).take_left(kShardWidth - 3), {14, Paint::dim}));
   room = room.grown(-1.5);
   const Paint ink = draw_cell(
       {.change = line.is_new ? BadgeItem::Change::added : BadgeItem::Change::none, .look = line.look}, room,
@@ -64,9 +66,11 @@ void draw_resident(const BadgeLine& line, Box room, bool is_large, Shapes& shape
 }  // namespace
 
 Point size_of(const BadgeLine& line, bool is_large) {
-  if (line.is_bar()) return {0, 10};
+  if (line.is_bar()) return {0, line.needed > 0 ? 13.0 : 10.0};
+  if (line.kind == LineKind::items) return items_size(line.items, is_large);
+  if (line.kind == LineKind::vector) return vector_size(line);
   if (line.kind == LineKind::queue) return queue_size(line, has_worker(line, is_large));
-  if (line.kind == LineKind::writes) return {0.9 * entries_width(line), 26};
+  if (line.kind == LineKind::writes) return writes_size(line.writes);
   if (line.look != BadgeItem::Look::plain && is_list(line))
     return {std::min(kWidestResidents, entries_width(line)), 24};
   const double value = line.value.empty() ? 0 : text_width(line.value, value_lettering(line, Paint::text)),
@@ -79,10 +83,13 @@ Point size_of(const BadgeLine& line, bool is_large) {
 
 void draw_badge_line(const BadgeLine& line, Box room, Paint ink, Shapes& shapes, bool is_large) {
   const bool is_cell = line.look != BadgeItem::Look::plain;
-  if (line.is_bar()) return draw_bar(line, room, shapes);
+  if (line.is_bar()) return line.needed > 0 ? draw_tally(line, room, shapes) : draw_bar(line, room, shapes);
+  if (line.kind == LineKind::items) return draw_items(line.items, room, line.has_owners, shapes);
+  if (line.kind == LineKind::vector) return draw_vector(line, room, shapes);
+  if (line.kind == LineKind::writes)
+    return draw_writes(line.writes, room, WritesStyle::captioned, line.colour, shapes);
   if (line.kind == LineKind::queue) return draw_queue(line, room, has_worker(line, is_large), shapes);
-  if (line.kind == LineKind::writes || (is_cell && is_list(line)))
-    return draw_entries(line, room, ink, shapes);
+  if (is_cell && is_list(line)) return draw_entries(line, room, ink, shapes);
   if (is_cell) return draw_resident(line, room, is_large, shapes);
   if (line.kind == LineKind::timer) {
     Box words = room.take_top(room.height * 2 / 3);

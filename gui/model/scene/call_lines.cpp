@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <tuple>
 
+#include "sim/base/say.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui::scenes {
@@ -11,6 +13,7 @@ namespace {
 
 /// More lines between equals would hide each other, and so would more labels.
 constexpr std::ptrdiff_t kMostPassingLines = 20, kMostLabels = 14;
+constexpr Text kBothNames{"{0} and {1}", "{0} y {1}"};
 
 /// The recent messages of a line in one direction.
 struct LineLoad {
@@ -32,6 +35,16 @@ struct LineLoad {
   /// The most frequent one. Requires a message.
   std::uint16_t name() const {
     return std::ranges::max_element(names, {}, &decltype(names)::value_type::second)->first;
+  }
+  /// The names of the line, in a fixed order: the most frequent one, and another one that is not rare.
+  std::pair<std::uint16_t, std::uint16_t> main_names() const {
+    constexpr double kRareShare = 0.15;
+    const std::uint16_t first = name();
+    for (const auto& [other, count] : names)
+      if (other != first && std::max(other, first) != kLabelledLine && names.size() == 2 &&
+          static_cast<double>(count) > kRareShare * sent)
+        return std::minmax(first, other);
+    return {first, first};
   }
 };
 
@@ -60,6 +73,10 @@ class CallDrawer {
       used.exists = used.exists || !moment_.nodes[to.index()].is_stopped;
       if (is_up(from)) used.forth.add(call.forth, moment_.time, window);
       if (is_up(to)) used.back.add(call.back, moment_.time, window);
+      if (line.shows_lost_routine && used.forth.sent + used.back.sent == 0 && !moment_.can_reach(from, to) &&
+          is_up(from) && is_up(to))
+        for (LineLoad* const load : {&used.forth, &used.back})
+          load->add(call.lost_routine, moment_.time, kRateWindow);
       used.is_open = used.is_open || (moment_.can_reach(from, to) && is_up(to));
       used.is_open_back = used.is_open_back || (moment_.can_reach(to, from) && is_up(from));
     }
@@ -99,21 +116,26 @@ class CallDrawer {
     if (other.sent > 0 && !is_lost && other.names.contains(load.name()))
       shapes_.push_back(arrow_shape(reversed(path), edge.ink));
     if (load.sent == 0) return;
+    // Only the wide gaps between replicas have room for two names.
     const bool has_rate = !line.is_passing && stage_.arrangement.kind == Arrangement::Kind::flow;
     labels_.push_back(
-        {path, load.name(), edge.ink == Paint::line ? Paint::dim : edge.ink,
+        {path,
+         stage_.arrangement.kind == Arrangement::Kind::replicas ? load.main_names()
+                                                                : std::pair{load.name(), load.name()},
+         edge.ink == Paint::line ? Paint::dim : edge.ink,
          has_rate ? joined(both_number(rate < 1 ? rate : std::round(rate), 2), "", both("/s")) : UserText{}});
   }
 
   /// Equal lines without a rate share one name. A label with a rate loses its name if the room is short.
   Shapes finish() {
-    std::set<std::pair<std::uint16_t, Paint>> named;
+    std::set<std::tuple<std::uint16_t, Paint, std::size_t>> named;
     for (const LineLabel& label : labels_) {
       const UserText rate = std::ssize(labels_) <= kMostLabels ? label.rate : UserText{};
-      const bool wants_name =
-          !named.contains({label.name, label.ink}) || (!rate.empty() && labels_.size() <= 3);
-      if (wants_name && place(label, cast_.line_names[label.name], rate))
-        named.emplace(label.name, label.ink);
+      const std::tuple key{label.names.first, label.ink,
+                           label.ink == Paint::harm ? 0 : column_at(label.path.back())};
+      const bool wants_name = label.names.first != kLabelledLine &&
+                              (!named.contains(key) || (!rate.empty() && labels_.size() <= 3));
+      if (wants_name && place_name(label, rate)) named.insert(key);
       else if (!rate.empty()) place(label, rate, {});
     }
     return std::move(shapes_);
@@ -122,15 +144,32 @@ class CallDrawer {
  private:
   struct LineLabel {
     Path path;
-    std::uint16_t name;
+    std::pair<std::uint16_t, std::uint16_t> names;
     Paint ink;
     UserText rate{};
   };
 
   bool is_up(NodeId node) const { return moment_.nodes[node.index()].status == NodeStatus::up; }
 
+  /// Each column of replicas names its own lines.
+  std::size_t column_at(Point point) const {
+    const std::vector<Frame>& frames = stage_.arrangement.placed.frames;
+    if (stage_.arrangement.kind != Arrangement::Kind::replicas) return 0;
+    return static_cast<std::size_t>(
+        std::ranges::find_if(frames, [&](const Frame& frame) { return frame.box.contains(point); }) -
+        frames.begin());
+  }
+
+  bool place_name(const LineLabel& label, const UserText& rate) {
+    const auto [first, second] = label.names;
+    return place(label,
+                 first != second ? say(kBothNames, cast_.line_names[first], cast_.line_names[second])
+                                 : cast_.line_names[first],
+                 rate);
+  }
+
   bool place(const LineLabel& label, const UserText& words, const UserText& below) {
-    constexpr double kRow = 17, kWidest = 104;
+    constexpr double kRow = 17, kWidest = 140;
     const Lettering letters{14, label.ink, true, Align::centre};
     const double width =
         std::min(kWidest, 0.88 * std::max(text_width(words, letters), text_width(below, letters)));
@@ -159,8 +198,8 @@ class CallDrawer {
     if (std::ranges::none_of(taken_, [&](const Box& box) { return box.overlaps(cross); }))
       Pill{{}, Paint::surface, Paint::harm, Paint::none, Icon::cross}.draw(taken_.emplace_back(cross),
                                                                            shapes_);
-    labels_.push_back({before, load.name(), Paint::harm});
-    labels_.push_back({path, load.name(), Paint::harm});
+    labels_.push_back({before, {load.name(), load.name()}, Paint::harm});
+    labels_.push_back({path, {load.name(), load.name()}, Paint::harm});
   }
 
   const Cast& cast_;
@@ -177,7 +216,8 @@ Shapes call_shapes(const Cast& cast, const Stage& stage, const Moment& moment, b
                    const std::set<std::pair<std::size_t, std::size_t>>& faulty, std::vector<Box> taken) {
   CallDrawer drawer(cast, stage, moment, std::move(taken));
   // Among peers, a line that is not in use would give away who takes over.
-  const bool shows_idle = stage.arrangement.kind == Arrangement::Kind::flow || stage.lines.size() <= 2;
+  const bool shows_idle = stage.arrangement.kind == Arrangement::Kind::flow ||
+                          (stage.lines.size() <= 2 && stage.arrangement.kind != Arrangement::Kind::replicas);
   std::vector<UsedLine> lines;
   for (const CallLine& line : stage.lines)
     if (UsedLine used = drawer.use_of(line);

@@ -1,7 +1,7 @@
 #include "gui/model/scene/caption.hpp"
 
 #include <algorithm>
-#include <array>
+#include <optional>
 
 #include "gui/model/scene/caption_choice.hpp"
 #include "sim/base/invariant.hpp"
@@ -30,23 +30,41 @@ std::string filled_clause(std::string_view clause, std::vector<CaptionGap> gaps,
   }
 }
 
-/// Splits a sentence at the first space after its middle.
-std::array<Caption, 2> in_two_lines(const Caption& caption) {
-  std::array<Caption, 2> lines;
+/// Splits a sentence at spaces into lines of about equal length.
+std::vector<Caption> in_lines(const Caption& caption, std::size_t count) {
+  std::vector<Caption> lines(count);
   for (std::string UserText::* const in : {&UserText::en, &UserText::es}) {
     const std::string& whole = caption.says.*in;
-    const std::size_t cut = std::min(whole.size(), whole.find(' ', whole.size() * 9 / 20)),
-                      red = whole.find(caption.stressed.*in);
-    const std::size_t begins[] = {0, std::min(whole.size(), cut + 1)}, ends[] = {cut, whole.size()};
-    for (std::size_t i = 0; i < 2; ++i) {
-      lines[i].says.*in = whole.substr(begins[i], ends[i] - begins[i]);
-      const std::size_t from = std::max(red, begins[i]),
-                        to = std::min(red + (caption.stressed.*in).size(), ends[i]);
-      if (from < to) lines[i].stressed.*in = whole.substr(from, to - from);
+    const std::size_t red = whole.find(caption.stressed.*in), red_end = red + (caption.stressed.*in).size();
+    std::size_t begin = 0;
+    for (std::size_t i = 0; i < count && begin < whole.size(); ++i) {
+      const std::size_t middle = begin + (whole.size() - begin) / (count - i);
+      const std::size_t end = i + 1 == count
+                                  ? whole.size()
+                                  : std::min(whole.size(), whole.find(' ', std::max(begin + 3, middle) - 3));
+      lines[i].says.*in = whole.substr(begin, end - begin);
+      if (const std::size_t from = std::max(red, begin), to = std::min(red_end, end); from < to)
+        lines[i].stressed.*in = whole.substr(from, to - from);
+      begin = end + 1;
     }
   }
   return lines;
 }
+
+/// Returns false if a language has only one sentence.
+bool drop_last_sentence(UserText& text) {
+  const std::size_t en = text.en.rfind(". "), es = text.es.rfind(". ");
+  if (en == std::string::npos || es == std::string::npos) return false;
+  text = {text.en.substr(0, en + 1), text.es.substr(0, es + 1)};
+  return true;
+}
+
+struct CaptionFit {
+  std::size_t lines = 1;
+  double size = 0;
+};
+/// The preferred ones first.
+constexpr CaptionFit kCaptionFits[] = {{1, 24}, {1, 20}, {2, 19}, {1, 17}, {2, 17}, {2, 16}, {3, 14}};
 
 }  // namespace
 
@@ -82,25 +100,38 @@ CaptionGap CaptionChoice::number(std::uint64_t count) {
 
 Caption caption_at(const Moment& moment, const Cast& cast, const Division& division, const Tray& tray) {
   CaptionChoice choice(moment, cast);
-  if (!moment.state_badges.empty()) propose_for_parts(tray, choice);
+  if (!moment.state_badges.empty()) propose_for_parts(tray, division, choice);
   propose_for_roles(division, choice);
   propose_for_nodes(division, choice);
-  INVARIANT(!choice.best().says.empty(), "some sentence is always true");
   return choice.best();
 }
 
+Caption stop_caption(const UserText& words, const Cast& cast) {
+  const UserText shown = cast.shown(words);
+  return {.says = {plain_names(shown.in(Language::english)), plain_names(shown.in(Language::spanish))}};
+}
+
 void draw_caption(const Caption& caption, Box room, Shapes& shapes) {
-  constexpr double kLargest = 24, kSmallest = 20, kTwoRows = 44;
-  const auto draw = [&](const Caption& line, const Box& row, double size) {
-    shapes.push_back(text_shape(line.says, row, {size, Paint::text, true}));
+  if (caption.says.empty()) return;
+  // The estimate of a width is generous, and a line may be narrowed a little.
+  constexpr double kNarrowed = 0.9;
+  Caption shown = caption;
+  std::optional<CaptionFit> chosen;
+  bool fits = false;
+  do {
+    for (const CaptionFit& fit : kCaptionFits) {
+      const auto lines = static_cast<double>(fit.lines);
+      if (fits || lines * (fit.size + 1) > room.height) continue;
+      chosen = fit;
+      fits = kNarrowed * text_width(shown.says, {fit.size, Paint::text, true}) <= lines * room.width;
+    }
+  } while (!fits && shown.stressed.empty() && drop_last_sentence(shown.says));
+  INVARIANT(chosen.has_value(), "the room of a caption has one line");
+  const double height = room.height / static_cast<double>(chosen->lines);
+  for (const Caption& line : in_lines(shown, chosen->lines)) {
+    shapes.push_back(text_shape(line.says, room.take_top(height), {chosen->size, Paint::text, true}));
     shapes.back().stressed = line.stressed;
-  };
-  const double fitting =
-      1.1 * kLargest * room.width / text_width(caption.says, {kLargest, Paint::text, true});
-  if (fitting >= kSmallest || room.height < kTwoRows)
-    return draw(caption, room, fitting >= kLargest ? kLargest : fitting >= 17 ? kSmallest : 17);
-  const double half = room.height / 2;
-  for (const Caption& line : in_two_lines(caption)) draw(line, room.take_top(half), fitting >= 10 ? 19 : 16);
+  }
 }
 
 }  // namespace netsplit::gui::scenes

@@ -14,9 +14,12 @@ struct Caption {
   UserText stressed{};
 };
 
-/// Never empty. `division` is that of the moment.
+/// Empty if no part of the scene has anything to say. `division` is that of the moment.
 Caption caption_at(const Moment& moment, const Cast& cast, const Division& division, const Tray& tray);
-/// A room of 44 units or more can take two lines.
+/// The words of a lesson at one of its stops.
+Caption stop_caption(const UserText& words, const Cast& cast);
+/// Breaks a long caption into as many lines as the room has. If those are too few, it leaves out the last
+/// sentences.
 void draw_caption(const Caption& caption, Box room, Shapes& shapes);
 
 }  // namespace netsplit::gui::scenes

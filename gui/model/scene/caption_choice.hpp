@@ -45,11 +45,12 @@ class CaptionChoice {
   Caption best_;
 };
 
-/// The sentences of the tray, of writes, of queues, of protocols and of cells. Requires a run with badges.
-void propose_for_parts(const Tray& tray, CaptionChoice& choice);
+/// The sentences of the tray, of writes, of items, of queues, of protocols and of cells. Requires a run with
+/// badges.
+void propose_for_parts(const Tray& tray, const Division& division, CaptionChoice& choice);
 /// The sentences about roles that must be unique.
 void propose_for_roles(const Division& division, CaptionChoice& choice);
-/// The sentences about splits and failed nodes, and one that is always true.
+/// The sentences about splits and failed nodes. Without any other, a red figure or the count of the requests.
 void propose_for_nodes(const Division& division, CaptionChoice& choice);
 
 }  // namespace netsplit::gui::scenes

@@ -10,6 +10,7 @@
 #include "gui/model/scene/card_lines.hpp"
 #include "gui/model/scene/cells.hpp"
 #include "gui/model/scene/gauges.hpp"
+#include "gui/model/scene/item_dots.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/words/words.hpp"
@@ -32,9 +33,9 @@ constexpr Text kCardSince{"{0} at {1}", "{0} a los {1}"};
 constexpr Text kPartEnded{"ended", "terminó"};
 
 constexpr std::size_t kMostViewDots = 9;
-constexpr double kViewDot = 21, kViewLabel = 34, kViewRow = 27, kPartRow = 27, kCurveRow = 26, kStateRow = 17;
-constexpr double kWidestCard = 334, kLogValues = 122, kLogRow = 22;
-constexpr Lettering kStateLetters{13, Paint::dim}, kPartLetters{14, Paint::text, true};
+constexpr double kViewDot = 22, kViewLabel = 36, kViewRow = 27, kPartRow = 27, kCurveRow = 26, kStateRow = 17;
+constexpr double kWidestCard = 344, kLogValues = 150, kLogRow = 22, kReceiverWidth = 210;
+constexpr Lettering kStateLetters{14, Paint::dim}, kPartLetters{14, Paint::text, true};
 
 bool is_large(Form form) { return form <= Form::card; }
 double padding_of(Form form) { return is_large(form) ? 11 : 6; }
@@ -170,6 +171,11 @@ class CardContent {
     return !has_flag() || is_title ? say(kRoleWords[static_cast<std::size_t>(card_.role)]) : look_.badge;
   }
 
+  Paint own_colour() const {
+    const Paint side = state_.colours[card_.node().index()];
+    return cast_.has_moves && card_.has_items && side == Paint::accent ? owner_colour(card_.node()) : side;
+  }
+
   void draw_icon(const Box& tile) {
     const double side = tile.width;
     if (const TimerLook* const timer = ring()) {
@@ -183,7 +189,7 @@ class CardContent {
     shapes_.push_back(box_shape(Depth::fill, tile, card_.role == NodeRole::client ? side : side / 4,
                                 condition_ ? condition_->ink
                                 : is_pale  ? Paint::sunken
-                                           : state_.colours[card_.node().index()]));
+                                           : own_colour()));
     shapes_.push_back(icon_shape(condition_ ? condition_->icon : role_icon(card_.role), tile.grown(-side / 6),
                                  is_pale ? Paint::dim : Paint::surface));
   }
@@ -209,19 +215,25 @@ class CardContent {
         text_shape(word_below(), row, {kStateLetters.size, condition_ ? condition_->ink : Paint::dim}));
   }
 
-  /// Lines that no sample had make all rows lower.
+  /// Lines that no sample had make all rows a little lower, and the last of them may be left out. Items take
+  /// the spare room.
   void draw_body(Box room) {
+    constexpr double kLeastRowShare = 0.88;
     double needed = (has_state_row() ? kStateRow : 0) + (has_dots() ? kViewRow : 0);
     for (const BadgeLine& line : lines_) needed += size_of(line, is_large(form_)).y;
     if (!columns_.empty()) needed += columns_size(columns_).y;
-    const double share = std::min(1.0, room.height / std::max(needed, 1.0));
-    if (share < 0.4) return;
-    if (has_state_row()) draw_state(room.take_top(share * kStateRow));
-    if (has_dots()) draw_view(room.take_top(share * kViewRow));
-    if (!columns_.empty()) draw_columns(columns_, room.take_top(share * columns_size(columns_).y), shapes_);
+    const double share = std::clamp(room.height / std::max(needed, 1.0), kLeastRowShare, 1.0),
+                 spare = std::max(0.0, room.height - needed);
+    const auto fits = [&](double height) { return share * height <= room.height + 1; };
+    if (has_state_row() && fits(kStateRow)) draw_state(room.take_top(share * kStateRow));
+    if (has_dots() && fits(kViewRow)) draw_view(room.take_top(share * kViewRow));
+    if (!columns_.empty() && fits(columns_size(columns_).y))
+      draw_columns(columns_, room.take_top(share * columns_size(columns_).y), shapes_);
     for (const BadgeLine& line : lines_)
-      draw_badge_line(line, room.take_top(share * size_of(line, is_large(form_)).y),
-                      is_up() ? Paint::text : Paint::dim, shapes_, is_large(form_));
+      if (const double height = size_of(line, is_large(form_)).y; fits(height))
+        draw_badge_line(line,
+                        room.take_top(share * height + (line.kind == BadgeLine::Kind::items ? spare : 0)),
+                        is_up() ? Paint::text : Paint::dim, shapes_, is_large(form_));
   }
 
   void draw_view(Box row) {
@@ -231,15 +243,25 @@ class CardContent {
       if (row.width < kViewDot - 1) return;
       const Box dot =
           Box::around(row.take_left(kViewDot).middle(), {kViewDot - 2, std::min(row.height, kViewDot - 2)});
-      const bool is_reached = contains(look_.together, node);
       const auto name = cast_.short_names.find(node);
-      shapes_.push_back(
-          is_reached ? box_shape(Depth::fill, dot, kViewDot, state_.colours[card_.node().index()])
-                     : box_shape(Depth::fill, dot, kViewDot, Paint::none, {Paint::harm, 1, Stroke::dotted}));
+      const Paint ink = draw_view_dot(node, dot);
       shapes_.push_back(
           text_shape(name != cast_.short_names.end() ? name->second : both(cast_.blueprint->node_name(node)),
-                     dot.grown(-2), {12, is_reached ? Paint::surface : Paint::harm, true, Align::centre}));
+                     dot.grown(-1), {14, ink, true, Align::centre}));
     }
+  }
+
+  /// Returns the colour of the name in it.
+  Paint draw_view_dot(NodeId node, const Box& dot) {
+    const auto draw = [&](Paint fill, Edge edge, Paint ink) {
+      shapes_.push_back(box_shape(Depth::fill, dot, kViewDot, fill, edge));
+      return ink;
+    };
+    if (!contains(look_.together, node))
+      return draw(Paint::none, {Paint::harm, 1, Stroke::dotted}, Paint::harm);
+    if (contains(look_.doubted, node))
+      return draw(Paint::wait_soft, {Paint::wait, 1, Stroke::dashed}, Paint::wait);
+    return draw(state_.colours[card_.node().index()], {}, Paint::surface);
   }
 
   void draw_curve(const Box& box) {
@@ -284,7 +306,7 @@ class CardContent {
                                                       : say(exists ? part->state : kPartEnded);
     if (!state.empty())
       shapes_.push_back(text_shape(state, row.take_right(text_width(state, kStateLetters)),
-                                   {13, has_failed ? Paint::harm : Paint::dim, false, Align::right}));
+                                   {14, has_failed ? Paint::harm : Paint::dim, false, Align::right}));
     shapes_.push_back(
         text_shape(cast_.shown(both(name)), row, {14, has_failed ? Paint::harm : Paint::text, true}));
   }
@@ -360,6 +382,10 @@ std::vector<Point> card_sizes(const Cast& cast, Form form) {
       if ((other.role == card.role && other.tier == card.tier) ||
           (cast.has_machines && !card.host.empty() && !other.host.empty()))
         size.x = std::max(size.x, of_group[other.group.index()].x);
+    // A single receiver faces a column of senders, so it is high and narrow.
+    if (card.is_receiver && form <= Form::compact &&
+        std::ranges::count_if(cast.cards, &Card::is_receiver) == 1)
+      size = {std::min(size.x, kReceiverWidth), size.y * std::max(1.0, size.x / kReceiverWidth)};
   }
   return sizes;
 }
@@ -377,10 +403,10 @@ Box part_row(const Card& card, const Box& box, Form form, const std::string& par
 }
 
 bool has_view_dots(const Cast& cast, Form form) {
-  constexpr double kWidestInDot = 24;
+  constexpr double kWidestInDot = 28;
   return form <= Form::compact && !cast.seen.empty() && cast.seen.size() <= kMostViewDots &&
          std::ranges::all_of(cast.short_names, [](const auto& name) {
-           return text_width(name.second, {12, Paint::text, true}) <= kWidestInDot;
+           return text_width(name.second, {14, Paint::text, true}) <= kWidestInDot;
          });
 }
 

@@ -19,18 +19,23 @@ bool shows_marks(const BadgeLine& line, NodeId node, const CardState& state) {
   });
 }
 
-/// The card of many clients shows the sum of each harm.
-BadgeLines summed_harms(const Card& card, const Moment& moment) {
+/// The card of several clients shows the sum of each harm, and of each count that all of them have.
+BadgeLines summed_counts(const Card& card, const Moment& moment) {
   BadgeLines sums;
   for (const NodeId node : card.nodes)
     for (const BadgeLine& line : moment.state_badges[node.index()].lines) {
-      if (line.kind != BadgeLine::Kind::harm || line.count == 0) continue;
+      const bool is_count = line.kind == BadgeLine::Kind::count && line.is_number;
+      if (!is_count && (line.kind != BadgeLine::Kind::harm || line.count == 0)) continue;
       auto sum =
           std::ranges::find_if(sums, [&](const BadgeLine& other) { return other.label == line.label; });
       if (sum == sums.end()) sum = sums.insert(sum, {line.kind, line.label});
       sum->count += line.count;
+      ++sum->places;
       sum->value = both(count_text(static_cast<std::int64_t>(sum->count)));
     }
+  std::erase_if(sums, [&](const BadgeLine& sum) {
+    return sum.kind == BadgeLine::Kind::count && sum.places < card.nodes.size();
+  });
   return sums;
 }
 
@@ -61,7 +66,7 @@ BadgeLines card_lines(const Cast& cast, const Card& card, Form form, const CardS
   BadgeLines lines;
   if (!moment.state_badges.empty())
     lines =
-        card.nodes.size() == 1 ? moment.state_badges[card.node().index()].lines : summed_harms(card, moment);
+        card.nodes.size() == 1 ? moment.state_badges[card.node().index()].lines : summed_counts(card, moment);
   if (card.has_view && (card.has_log || !has_view_dots(cast, form)) && !look.together.empty())
     lines.push_back({BadgeLine::Kind::count, say(kCardSees),
                      say(kOfPlaces, look.together.size(), cast.members_for(look, moment))});
@@ -70,7 +75,7 @@ BadgeLines card_lines(const Cast& cast, const Card& card, Form form, const CardS
       form == Form::compact && std::ranges::count(lines, BadgeLine::Kind::queue, &BadgeLine::kind) > 0;
   if (form > Form::compact)
     lines = few_lines(std::move(lines), form == Form::two_values ? 2 : form == Form::one_value ? 1 : 0);
-  else if (card.has_log) lines = main_lines(lines, 2);
+  else if (card.has_log) lines = few_lines(std::move(lines), 2);
   else
     std::erase_if(
         lines, [&](const BadgeLine& line) { return line.is_summary && (line.is_bar() || !has_small_queue); });
@@ -78,7 +83,9 @@ BadgeLines card_lines(const Cast& cast, const Card& card, Form form, const CardS
     if (line.shows_changes() && !shows_marks(line, card.node(), state)) line = without_marks(line);
     for (UserText* const text : {&line.label, &line.value, &line.was}) *text = cast.shown(*text);
     for (BadgeItem& entry : line.entries)
-      if (!entry.text.empty()) entry.shown = cast.shown(both(entry.text));
+      if (!entry.text.empty()) entry.shown = cast.shown(entry.shown.empty() ? both(entry.text) : entry.shown);
+    if (!state.colours.empty()) line.colour = state.colours[card.node().index()];
+    line.has_owners = cast.has_moves;
   }
   return lines;
 }

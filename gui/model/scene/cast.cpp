@@ -9,6 +9,7 @@
 
 #include "gui/model/map/cuts.hpp"
 #include "gui/model/map/layout.hpp"
+#include "gui/model/scene/cast_calls.hpp"
 #include "gui/model/scene/short_names.hpp"
 #include "gui/model/scene/tray.hpp"
 #include "sim/base/say.hpp"
@@ -100,11 +101,59 @@ bool has_machine_cards(const Cast& cast) {
                               }) > 1;
 }
 
+/// "12 × buyers", or "w1, w2".
+std::string name_of_folded(const Group& group, const Blueprint& blueprint) {
+  constexpr std::size_t kLongestNames = 10;
+  std::string names;
+  for (const NodeId node : nodes_of({group.nodes()}))
+    if (names.size() <= kLongestNames) names += (names.empty() ? "" : ", ") + blueprint.node_name(node);
+  return names.size() <= kLongestNames && group.count <= kMostSingleClients
+             ? names
+             : fmt::format("{} × {}", group.count, group.name);
+}
+
+bool has_writes(NodeId node, const Cast& cast) {
+  return std::ranges::any_of(cast.samples, [&](const auto& moment) {
+    return !moment->state_badges.empty() && moment->state_badges[node.index()].writes;
+  });
+}
+
+/// Finds the cards with a log as a bar, and those that send or receive items.
+void add_logs_and_items(Cast& cast) {
+  std::vector<bool> sends(cast.cards.size());
+  for (std::size_t c = 0; c < cast.cards.size(); ++c) {
+    Card& card = cast.cards[c];
+    card.has_writes = has_writes(card.node(), cast);
+    for (const auto& moment : cast.samples) {
+      if (moment->state_badges.empty()) continue;
+      const std::optional<ItemsLook>& items = moment->state_badges[card.node().index()].items;
+      if (!items) continue;
+      card.has_items = true;
+      card.is_receiver = card.is_receiver || items->received() + items->awaited > 0;
+      sends[c] = sends[c] || items->leaving + items->left > 0;
+    }
+    cast.has_moves = cast.has_moves || sends[c];
+  }
+  // If nodes send to each other, no side can face the other.
+  bool are_apart = true;
+  for (std::size_t c = 0; c < cast.cards.size(); ++c)
+    are_apart = are_apart && !(sends[c] && cast.cards[c].is_receiver);
+  for (Card& card : cast.cards) card.is_receiver = card.is_receiver && are_apart && cast.has_moves;
+  cast.has_only_replicas =
+      topology_of(*cast.blueprint) == nullptr && std::ranges::any_of(cast.cards, &Card::has_writes) &&
+      std::ranges::all_of(cast.cards,
+                          [](const Card& card) { return card.has_writes || card.role == NodeRole::client; });
+}
+
 void add_cards(const Recording& recording, Cast& cast) {
   const Blueprint& blueprint = *cast.blueprint;
   const bool has_links = topology_of(blueprint) != nullptr;
   const NodeSet idle = has_links ? NodeSet{} : idle_nodes(recording);
   cast.card_of.assign(blueprint.scenario.node_count(), kNone);
+  // Beside replicas with logs, the clients matter little.
+  const bool has_logs = std::ranges::any_of(blueprint.scenario.groups, [&](const Group& group) {
+    return group.count > 0 && has_writes(group.first, cast);
+  });
   for (const Group& group : blueprint.scenario.groups) {
     const NodeRole role = role_in(blueprint.scenario, group);
     // An idle node usually serves another variant or strategy. Otherwise it may be a mistake, which must
@@ -112,13 +161,13 @@ void add_cards(const Recording& recording, Cast& cast) {
     const bool may_be_spare =
         role == NodeRole::registry || (role != NodeRole::member && !blueprint.scenario.variants.empty());
     if (may_be_spare && contains(idle, group.first)) continue;
-    const bool folds = role == NodeRole::client && group.count > kMostSingleClients && !has_links &&
-                       group.hosts.size() < 2 && share_their_fate(group, cast);
+    const bool folds = role == NodeRole::client && group.count > (has_logs ? 1 : kMostSingleClients) &&
+                       !has_links && group.hosts.size() < 2 && share_their_fate(group, cast);
     const std::size_t skipped = common_start(group, blueprint);
     for (std::uint32_t i = 0; i < group.count; ++i) {
       const NodeId node{group.first.value + i};
       if (!has_links && stays_vacant(node, recording)) continue;
-      const std::string name = folds ? fmt::format("{} × {}", group.count, group.name)
+      const std::string name = folds ? name_of_folded(group, blueprint)
                                      : (skipped == 0 ? "" : "…") + blueprint.node_name(node).substr(skipped);
       if (!folds || cast.cards.empty() || cast.cards.back().group != blueprint.group_of[node.index()])
         cast.cards.push_back({{},
@@ -131,125 +180,6 @@ void add_cards(const Recording& recording, Cast& cast) {
       cast.card_of[node.index()] = static_cast<std::uint32_t>(cast.cards.size() - 1);
     }
   }
-}
-
-/// A balancer may stand between two services, so the two have one rank.
-int rank_of(NodeRole role) {
-  return role == NodeRole::client ? 0 : role == NodeRole::store ? 2 : role == NodeRole::registry ? 3 : 1;
-}
-
-bool calls_first(const Card& sender, const Card& receiver, const Flight& flight) {
-  if (rank_of(sender.role) != rank_of(receiver.role)) return rank_of(sender.role) < rank_of(receiver.role);
-  // A message at the very start announces its sender, and is no request.
-  return flight.sent > kStart || sender.role <= receiver.role;
-}
-
-/// The names of the messages that only layers outside the scenario's subject receive.
-std::set<std::string> messages_of_other_layers(const Blueprint& blueprint) {
-  std::set<std::string> shown, others;
-  for (std::size_t l = 0; l < blueprint.protocols.size(); ++l) {
-    std::set<std::string>& names =
-        is_subject(LayerId{static_cast<std::uint16_t>(l)}, blueprint) ? shown : others;
-    for (const PortInfo& port : blueprint.protocols[l]->serves)
-      for (const MessageInfo& message : port.messages) names.emplace(message.name);
-  }
-  std::erase_if(others, [&](const std::string& name) { return shown.contains(name); });
-  return others;
-}
-
-void add_message_uses(const Recording& recording, Cast& cast) {
-  const Scenario& scenario = cast.blueprint->scenario;
-  const std::set<std::string> others = messages_of_other_layers(*cast.blueprint);
-  for (const std::string& name : recording.message_names) {
-    cast.is_named.push_back(std::ranges::count(scenario.shown_messages, name) +
-                                std::ranges::count(scenario.shown_protocols, name) >
-                            0);
-    cast.is_hidden.push_back(!scenario.shown_messages.empty() && !cast.is_named.back());
-  }
-  // A message that carries a parcel has the parcel's name.
-  cast.is_of_other_layer.resize(recording.message_names.size());
-  for (std::size_t f = 0; !others.empty() && f < recording.flights.size(); ++f)
-    if (const Flight& flight = recording.flights[f]; flight.message != nullptr)
-      cast.is_of_other_layer[flight.name] = others.contains(flight.message->name);
-  cast.has_plain_links = topology_of(*cast.blueprint) != nullptr || cast.samples.front()->has_connections;
-  for (const Group& group : scenario.groups)
-    cast.is_in_background.push_back(
-        group.count > 0 && is_background(cast.blueprint->group_of[group.first.index()], *cast.blueprint));
-  cast.hides_routine = std::ranges::any_of(
-      recording.flights, [&](const Flight& flight) { return cast.use_of(flight) >= MessageUse::shown; });
-}
-
-std::uint16_t line_number(const Flight& flight, const Recording& recording, Cast& cast) {
-  const bool is_declared =
-      flight.message != nullptr && flight.message->look && !flight.message->look->line.empty();
-  const UserText name =
-      cast.shown(is_declared ? say(flight.message->look->line)
-                             : UserText{recording.message_name(flight.name, Language::english),
-                                        recording.message_name(flight.name, Language::spanish)});
-  auto found = std::ranges::find_if(cast.line_names, [&](const UserText& other) { return other == name; });
-  if (found == cast.line_names.end()) found = cast.line_names.insert(found, name);
-  return static_cast<std::uint16_t>(found - cast.line_names.begin());
-}
-
-void add_calls(const Recording& recording, Cast& cast) {
-  const std::size_t count = cast.cards.size();
-  std::map<std::size_t, std::uint32_t> call_of;
-  std::map<std::uint16_t, std::uint16_t> line_of;
-  for (const Flight& flight : recording.flights) {
-    if (std::max(flight.from.index(), flight.to.index()) >= cast.card_of.size()) continue;
-    const std::size_t from = cast.card_of[flight.from.index()], to = cast.card_of[flight.to.index()];
-    if (from == to || std::max(from, to) == kNone ||
-        (count > kMostBadgeNodes && cast.cards[from].role == cast.cards[to].role))
-      continue;
-    std::uint32_t& number =
-        call_of.try_emplace(std::min(from, to) * count + std::max(from, to), kNone).first->second;
-    if (number == kNone) {
-      number = static_cast<std::uint32_t>(cast.calls.size());
-      cast.calls.push_back(calls_first(cast.cards[from], cast.cards[to], flight) ? Call{from, to}
-                                                                                 : Call{to, from});
-    }
-    if (cast.use_of(flight) < MessageUse::shown) continue;
-    const bool is_lost = flight.fate == Flight::Fate::dropped;
-    cast.has_losses = cast.has_losses || is_lost;
-    const auto [line, is_new] = line_of.try_emplace(flight.name);
-    if (is_new) line->second = line_number(flight, recording, cast);
-    Call& call = cast.calls[number];
-    (call.caller == from ? call.forth : call.back)
-        .push_back({flight.sent, std::min(flight.ended, flight.waits_from), line->second, is_lost});
-  }
-}
-
-/// The nodes of a group are replicas, and share a tier. So do stores that copy from each other. A call that
-/// would close a cycle does not count.
-void add_tiers(Cast& cast) {
-  const std::size_t groups = cast.blueprint->scenario.groups.size();
-  std::vector<std::vector<std::size_t>> callees(groups);
-  std::vector<std::size_t> tiers(groups);
-  for (const Card& card : cast.cards) tiers[card.group.index()] = card.role == NodeRole::client ? 0 : 1;
-  for (const Call& call : cast.calls) {
-    const Card &caller = cast.cards[call.caller], &callee = cast.cards[call.callee];
-    const std::size_t from = caller.group.index(), to = callee.group.index();
-    if ((caller.role == callee.role && rank_of(caller.role) != 1) ||
-        std::ranges::count(callees[from], to) > 0)
-      continue;
-    std::vector<std::size_t> raised = tiers;
-    std::vector<std::pair<std::size_t, std::size_t>> open{{from, to}};
-    while (!open.empty() && raised[from] == tiers[from]) {
-      const auto [above, below] = open.back();
-      open.pop_back();
-      if (raised[below] > raised[above]) continue;
-      raised[below] = raised[above] + 1;
-      for (const std::size_t next : callees[below]) open.emplace_back(below, next);
-    }
-    if (raised[from] != tiers[from]) continue;
-    tiers = raised;
-    callees[from].push_back(to);
-  }
-  std::size_t of_stores = 0;
-  for (const Card& card : cast.cards)
-    if (card.role == NodeRole::store) of_stores = std::max(of_stores, tiers[card.group.index()]);
-  for (Card& card : cast.cards)
-    card.tier = card.role == NodeRole::store ? of_stores : tiers[card.group.index()];
 }
 
 double share_of_run(SimTime t, const Cast& cast) {
@@ -265,6 +195,7 @@ void add_sample(const Moment& moment, Cast& cast) {
       card.has_view = true;
       cast.seen = set_union(cast.seen, set_union(look.together, look.failed));
     }
+    card.is_holder = card.is_holder || std::ranges::any_of(look.titles, &NodeTitle::is_unique);
     for (const NodeTitle& title : look.titles)
       if (title.is_unique && std::ranges::none_of(cast.duties, [&](const Cast::Duty& duty) {
             return duty.is(title, *cast.blueprint);
@@ -301,6 +232,8 @@ void add_client_curves(const Recording& recording, Cast& cast) {
     const auto outcome = static_cast<netsplit::Outcome>(r.index);
     if (outcome == netsplit::Outcome::fail || outcome == netsplit::Outcome::info)
       cast.failures.push_back(r.time);
+    if (outcome == netsplit::Outcome::ok && cast.cards[card].role == NodeRole::client)
+      cast.successes.push_back(r.time);
     if (cast.cards[card].role != NodeRole::client) continue;
     if (outcome == netsplit::Outcome::invoke) {
       open.emplace(r.about, r.time);
@@ -372,9 +305,8 @@ Cast cast_of(const Recording& recording, bool has_display_names) {
                      : cast.blueprint;
   add_cards(recording, cast);
   cast.has_machines = has_machine_cards(cast);
-  add_message_uses(recording, cast);
-  add_calls(recording, cast);
-  add_tiers(cast);
+  add_logs_and_items(cast);
+  add_calls_and_tiers(recording, cast);
   for (const auto& moment : cast.samples) add_sample(*moment, cast);
   cast.has_tray = std::ranges::any_of(
       cast.samples, [&](const auto& moment) { return !tray_at(*moment, cast).residents.empty(); });
@@ -397,6 +329,9 @@ MessageUse Cast::use_of(const Flight& flight) const {
   const MessageInfo* const message = flight.message;
   const MessageUse shown = has_plain_links ? MessageUse::shown : MessageUse::on_line;
   if (is_named[flight.name] || message == nullptr) return shown;
+  // Requests that are forwarded between the holders would hide the items that move.
+  if (has_moves && cards[from].has_items && cards[to].has_items && flight.label == kNone)
+    return MessageUse::routine;
   if (!hides_routine) return message->answers.empty() ? shown : MessageUse::routine;
   const bool is_routine = is_in_background[cards[from].group.index()] ||
                           (cards[from].role != NodeRole::client && is_of_other_layer[flight.name]) ||
@@ -408,6 +343,16 @@ std::size_t Cast::members_for(const NodeLook& look, const Moment& moment) const 
   const auto counts = [&](NodeId node) { return moment.exists(node) || contains(look.together, node); };
   return std::max(look.together.size(),
                   has_gaps ? static_cast<std::size_t>(std::ranges::count_if(seen, counts)) : seen.size());
+}
+
+NodeSet Cast::holders_of(const Duty& duty, const Moment& moment) const {
+  NodeSet holders;
+  const auto is_it = [&](const NodeTitle& title) { return duty.is(title, *blueprint); };
+  for (NodeId node{0}; node.index() < card_of.size(); ++node.value)
+    if (card_of[node.index()] != kNone && moment.exists(node) &&
+        std::ranges::any_of(moment.nodes[node.index()].titles, is_it))
+      holders.push_back(node);
+  return holders;
 }
 
 bool Cast::has_peers() const { return std::ranges::count_if(cards, &Card::is_peer) >= 2; }

@@ -40,6 +40,10 @@ struct Card {
   /// The response time of a client or the bar of another node, and the share of a client's operations that
   /// fail. x is a share of the run, and y is in [0, 1]. Each may be empty.
   Path curve{}, failures{};
+  /// It has a log as a bar; it has items; it has a unique role at some time.
+  bool has_writes = false, has_items = false, is_holder = false;
+  /// Items move to it from other cards, and none leave it.
+  bool is_receiver = false;
 
   NodeId node() const { return nodes.front(); }
   bool is_peer() const { return role == NodeRole::member || role == NodeRole::runtime; }
@@ -55,8 +59,20 @@ inline constexpr Duration kRateWindow = std::chrono::seconds{5};
 /// A message that a scene shows.
 struct Sending {
   SimTime sent{}, ended{};
-  /// Its position among the names of lines.
+  /// Its position among the names of lines, or kLabelledLine.
   std::uint16_t line = 0;
+  bool is_lost = false;
+};
+/// The message's own label replaces the name of its line.
+inline constexpr std::uint16_t kLabelledLine = 0xffff;
+
+/// A message that has a label or is large.
+struct LabelledMessage {
+  SimTime sent{}, ended{};
+  NodeId from, to;
+  /// Its position among the cast's labels.
+  std::uint32_t label = 0;
+  std::int64_t bytes = 0;
   bool is_lost = false;
 };
 
@@ -65,6 +81,8 @@ struct Call {
   std::size_t caller = 0, callee = 0;
   /// In the order of sending.
   std::vector<Sending> forth{}, back{};
+  /// Only between replicas: the routine messages that were lost, in both directions.
+  std::vector<Sending> lost_routine{};
 
   bool is_shown() const { return !forth.empty() || !back.empty(); }
   /// Whether the caller has sent a message in that time before `now`.
@@ -101,6 +119,10 @@ struct Cast {
   bool has_losses = false;
   /// Several machines each run a node and its manager. These are then the rows of one card.
   bool has_machines = false;
+  /// Each card is a client or has a log as a bar, and no machine or topology fixes its place.
+  bool has_only_replicas = false;
+  /// Items move between the cards at some time.
+  bool has_moves = false;
   /// Some resident loses its node during the run.
   bool has_tray = false;
   /// Some slot has no pod at some time, or some node is absent.
@@ -108,9 +130,12 @@ struct Cast {
   /// For sentences.
   std::shared_ptr<const Blueprint> quoting{};
   std::vector<Duty> duties{};
-  /// When an operation ended without success, ascending.
-  std::vector<SimTime> failures{};
-  std::vector<UserText> line_names{};
+  /// When operations ended without success, and with it. Both ascend.
+  std::vector<SimTime> failures{}, successes{};
+  std::vector<UserText> line_names{}, labels{};
+  /// In the order of sending, and the longest time that one of them took.
+  std::vector<LabelledMessage> labelled{};
+  Duration longest_labelled{0};
   /// By the position of its name: whether `subject` names a message, and whether it names only others.
   std::vector<bool> is_named{}, is_hidden{};
   /// In the same order: only layers outside the subject receive it, so it counts as routine.
@@ -125,6 +150,8 @@ struct Cast {
   MessageUse use_of(const Flight& flight) const;
   /// The number of nodes that the node could see: those that exist now, and any other that it sees.
   std::size_t members_for(const NodeLook& look, const Moment& moment) const;
+  /// The nodes with a card that have the role now.
+  NodeSet holders_of(const Duty& duty, const Moment& moment) const;
   /// Whether there are at least two.
   bool has_peers() const;
   /// Applies the scenario's display names.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/base/display.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui::scenes {
@@ -13,17 +14,25 @@ namespace {
 using CellLook = BadgeItem::Look;
 
 constexpr Lettering kEntryLetters{14, Paint::text, true, Align::centre},
-    kFoldLetters{13, Paint::dim, false, Align::centre};
+    kFoldLetters{14, Paint::dim, false, Align::centre};
 constexpr double kEntryGap = 3, kFoldWidth = 28, kWidestEntry = 104, kColumnWidth = 21, kColumnCell = 13,
-                 kColumnHead = 16;
+                 kColumnHead = 17, kVectorHead = 17, kVectorCell = 23, kWidestVectorCell = 56;
 
 double entry_width(const BadgeLine& line, const BadgeItem& entry) {
   const double text = text_width(line.widest.empty() ? entry.shown : both(line.widest), kEntryLetters);
   return std::clamp(text + 10, 24.0, kWidestEntry) + kEntryGap;
 }
 
+double vector_cell_width(const BadgeLine& line) {
+  double width = 28;
+  for (const BadgeItem& entry : line.entries)
+    width = std::max({width, 0.9 * text_width(entry.shown, kFoldLetters) + kEntryGap,
+                      text_width(both(count_text(entry.version)), kEntryLetters) + 8});
+  return std::min(width, kWidestVectorCell);
+}
+
 void draw_log_cell(const LogCell& cell, const std::string& below, Box box, Shapes& shapes) {
-  const bool has_two_rows = box.height >= 30;
+  const bool has_two_rows = box.height >= 34;
   const Paint ink = draw_cell({.look = !cell.term          ? CellLook::plain
                                        : cell.is_committed ? CellLook::settled
                                                            : CellLook::unsettled,
@@ -33,9 +42,9 @@ void draw_log_cell(const LogCell& cell, const std::string& below, Box box, Shape
     shapes.push_back(box_shape(Depth::mark, box, 5, Paint::none, {Paint::dim, 1.1, Stroke::dashed}));
   box = Box::around(box.middle(), {box.width - (has_two_rows ? 8 : 2), box.height - 4});
   shapes.push_back(text_shape(both(cell.term ? fmt::to_string(*cell.term) : "…"),
-                              box.take_top(box.height * (has_two_rows ? 0.56 : 1)),
+                              box.take_top(box.height - (has_two_rows ? 14 : 0)),
                               {17, ink, true, Align::centre}));
-  if (has_two_rows) shapes.push_back(text_shape(both(below), box, {13, ink, false, Align::centre}));
+  if (has_two_rows) shapes.push_back(text_shape(both(below), box, {14, ink, false, Align::centre}));
 }
 
 }  // namespace
@@ -75,12 +84,12 @@ double entries_width(const BadgeLine& line) {
 
 void draw_entries(const BadgeLine& line, Box room, Paint ink, Shapes& shapes) {
   constexpr double kLeastShare = 0.85;
-  const bool is_writes = line.kind == BadgeLine::Kind::writes, are_residents = line.look != CellLook::plain;
+  const bool are_residents = line.look != CellLook::plain;
   std::span<const BadgeItem> entries = line.entries;
   std::size_t folded = line.earlier;
   bool has_fold = folded > 0;
   double needed = entries_width(line);
-  while (!is_writes && entries.size() > 1 && kLeastShare * needed > room.width) {
+  while (entries.size() > 1 && kLeastShare * needed > room.width) {
     const BadgeItem& entry = are_residents ? entries.back() : entries.front();
     needed += (std::exchange(has_fold, true) ? 0 : kFoldWidth) - entry_width(line, entry);
     folded += entry.look != CellLook::missing && entry.change != BadgeItem::Change::removed ? 1 : 0;
@@ -100,6 +109,28 @@ void draw_entries(const BadgeLine& line, Box room, Paint ink, Shapes& shapes) {
     lettering.ink = draw_cell(entry, box, shapes);
     if (lettering.ink == Paint::text) lettering.ink = ink;
     if (!entry.shown.empty()) shapes.push_back(text_shape(entry.shown, box.grown(-2), lettering));
+  }
+}
+
+Point vector_size(const BadgeLine& line) {
+  return {
+      text_width(line.label, {14}) + 6 + vector_cell_width(line) * static_cast<double>(line.entries.size()),
+      kVectorHead + kVectorCell};
+}
+
+void draw_vector(const BadgeLine& line, Box room, Shapes& shapes) {
+  const auto count = static_cast<double>(line.entries.size());
+  const double width = std::min(vector_cell_width(line), room.width / count);
+  Box cells = room.take_right(width * count);
+  room.take_top(kVectorHead);
+  if (0.7 * text_width(line.label, {14}) <= room.width)
+    shapes.push_back(text_shape(line.label, room, {14, Paint::dim}));
+  for (const BadgeItem& entry : line.entries) {
+    Box cell = cells.take_left(width);
+    shapes.push_back(text_shape(entry.shown, cell.take_top(kVectorHead), kFoldLetters));
+    Lettering letters = kEntryLetters;
+    letters.ink = draw_cell(entry, cell.grown(-kEntryGap / 2), shapes);
+    shapes.push_back(text_shape(both(count_text(entry.version)), cell.grown(-kEntryGap / 2), letters));
   }
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Measures and draws cells: the entries of logs and sets, replicated writes, and residents.
+// Measures and draws cells: the entries of logs and sets, vectors, and residents.
 
 #include <span>
 
@@ -16,11 +16,15 @@ double entries_width(const BadgeLine& line);
 /// The first entries fold into a count if the room is short. `ink` is the colour of a plain cell's text.
 void draw_entries(const BadgeLine& line, Box room, Paint ink, Shapes& shapes);
 
+/// A cell for each node's count, below the name of that node.
+Point vector_size(const BadgeLine& line);
+void draw_vector(const BadgeLine& line, Box room, Shapes& shapes);
+
 /// The compact form of many logs: each one is a column of cells without text.
 Point columns_size(std::span<const BadgeLine> logs);
 void draw_columns(std::span<const BadgeLine> logs, Box room, Shapes& shapes);
 
-inline constexpr double kLogWidth = 385;
+inline constexpr double kLogWidth = 364;
 /// Low cells have only their term.
 void draw_log(const LogTable& logs, NodeId node, Box room, Shapes& shapes);
 

@@ -12,7 +12,8 @@
 namespace netsplit::gui::scenes {
 namespace {
 
-constexpr Text kWorkerFree{"free", "libre"}, kRefusedNow{"{} refused", "{0} {0:rechazada|rechazadas}"},
+constexpr Text kWorkerFree{"free", "libre"}, kWorkerPaused{"paused", "en pausa"},
+    kRefusedNow{"{} refused", "{0} {0:rechazada|rechazadas}"},
     kRefusedEarlier{"{} refused earlier", "{0} {0:rechazada|rechazadas} antes"},
     kDotScale{"● = {}", "● = {}"};
 constexpr std::uint64_t kMostDots = 50;
@@ -54,7 +55,7 @@ void draw_dots(const QueueLook& queue, const Dots& dots, const Box& room, Shapes
 UserText queue_figure(std::uint64_t count) { return both(count_text(static_cast<std::int64_t>(count))); }
 
 void draw_worker(const QueueLook& queue, Box room, Shapes& shapes) {
-  constexpr Lettering kBelow{13, Paint::dim, false, Align::centre};
+  constexpr Lettering kBelow{14, Paint::dim, false, Align::centre};
   room = Box::around(room.middle(), {room.width, std::min(56.0, room.height)});
   Box served = room.take_right(kServedColumn);
   const Box ring = Box::around(room.take_top(room.height - 18).middle(), {34, 34});
@@ -68,7 +69,8 @@ void draw_worker(const QueueLook& queue, Box room, Shapes& shapes) {
     shapes.push_back(arrow_shape({{x - 8, ring.middle().y}, {x, ring.middle().y}}, Paint::line));
     shapes.back().depth = Depth::mark;
   }
-  shapes.push_back(text_shape(say(queue.in_service > 0 ? kInServiceLabel : kWorkerFree), room, kBelow));
+  const Text& working = queue.in_service > 0 ? kInServiceLabel : kWorkerFree;
+  shapes.push_back(text_shape(say(queue.is_paused ? kWorkerPaused : working), room, kBelow));
   shapes.push_back(text_shape(queue_figure(queue.served), served.take_top(served.height - 18),
                               {20, Paint::text, true, Align::centre}));
   shapes.push_back(text_shape(say(kServedLabel), served, kBelow));
@@ -90,7 +92,8 @@ Point queue_size(const BadgeLine& line, bool is_large) {
   const Dots dots(line.queue, is_large);
   const auto rows = static_cast<double>(dots.rows);
   if (!is_large)
-    return {(line.queue.places > 20 ? 160.0 : 120.0) + (dots.each > 1 ? 50 : 0), kSmallDot * rows + 1};
+    return {(line.queue.places > 20 ? 160.0 : 120.0) + (dots.each > 1 ? 56 : 0),
+            std::max(dots.each > 1 ? 16.0 : 0.0, kSmallDot * rows + 1)};
   return {kLargeDot * static_cast<double>(dots.columns) + 2 * kDotMargin + kWorkerColumn + kServedColumn,
           std::max(56.0, kLargeDot * rows + 2 * kDotMargin) + 2 * kQueueText};
 }
@@ -101,8 +104,8 @@ void draw_queue(const BadgeLine& line, Box room, bool is_large, Shapes& shapes) 
   const UserText scale = say(kDotScale, dots.each);
   const auto draw_scale = [&](Box& row) {
     if (dots.each > 1)
-      shapes.push_back(text_shape(scale, row.take_right(text_width(scale, {12}) + 3),
-                                  {12, Paint::dim, false, Align::right}));
+      shapes.push_back(text_shape(scale, row.take_right(text_width(scale, {14}) + 3),
+                                  {14, Paint::dim, false, Align::right}));
   };
   if (!is_large) {
     draw_scale(room);
@@ -124,6 +127,23 @@ void draw_queue(const BadgeLine& line, Box room, bool is_large, Shapes& shapes) 
   draw_dots(queue, dots, slots.grown(-kDotMargin), shapes);
   room.take_top(3);
   draw_refusals(queue, room, shapes);
+}
+
+void draw_tally(const BadgeLine& line, const Box& room, Shapes& shapes) {
+  const double each = room.width / static_cast<double>(std::max(line.places, line.needed)),
+               gap = std::min(2.0, each / 4);
+  const Paint fill =
+      line.count >= line.needed ? Paint::side2 : (line.is_full ? Paint::harm : Paint::wait_fill);
+  for (std::uint64_t i = 0; i < std::max(line.places, line.needed); ++i) {
+    const Box box =
+        Box::around({room.x + each * (static_cast<double>(i) + 0.5), room.middle().y}, {each - 2 * gap, 7});
+    shapes.push_back(i < line.count ? box_shape(Depth::fill, box, 2, fill)
+                                    : box_shape(Depth::fill, box, 2, Paint::sunken, {Paint::border}));
+  }
+  shapes.push_back(box_shape(
+      Depth::mark,
+      Box::around({room.x + each * static_cast<double>(line.needed), room.middle().y}, {2, room.height}), 0,
+      Paint::text));
 }
 
 void draw_timer_bar(double share, Box bar, Shapes& shapes) {

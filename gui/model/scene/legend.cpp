@@ -26,17 +26,29 @@ constexpr Text kSignGivenUp{"this end has given up", "este extremo se ha descone
 constexpr Text kSignSeen{"nodes that it sees; tick: half", "nodos que ve; la raya marca la mitad"};
 constexpr Text kSignMistaken{"its view differs from the network", "su vista no coincide con la red"};
 constexpr Text kSignCommitted{"committed entry, with its term", "entrada confirmada, con su mandato"};
+constexpr Text kSignEverywhere{"on all replicas", "en todas las réplicas"},
+    kSignNotEverywhere{"not on all replicas", "no está en todas las réplicas"},
+    kSignOnOneSide{"only on this side", "solo en este lado"},
+    kSignItem{"{}, in the colour of its first owner", "{}, con el color de su primer dueño"},
+    kSignMustMove{"must move to another node", "debe pasar a otro nodo"},
+    kSignNotHere{"not here", "no está aquí"},
+    kSignDoubted{"suspected, but still a member", "bajo sospecha, pero aún es miembro"},
+    kSignRemoved{"removed", "retirado"},
+    kSignNeeded{"answers; tick: the number needed", "respuestas; la raya marca el mínimo"},
+    kSignBehind{"another node has a higher count", "otro nodo tiene un valor mayor"};
 constexpr Text kSignUncommitted{"not known as committed", "no consta como confirmada"};
 
 struct SignsOfRun {
   bool has_suspects = false, has_unique = false, has_leader = false, has_log = false, has_changes = false,
        has_lost_end = false;
   bool has_queue = false, has_slots = false, has_timer = false, has_unsettled = false;
-  UserText bar, ring;
+  bool has_doubts = false, has_tally = false, has_vector = false;
+  UserText bar, ring, item;
 
   void add(const Moment& moment) {
     for (const NodeLook& look : moment.nodes) {
       has_suspects = has_suspects || !look.failed.empty();
+      has_doubts = has_doubts || !look.doubted.empty();
       for (const NodeTitle& title : look.titles) (title.is_unique ? has_unique : has_leader) = true;
     }
     for (const StateBadge& badge : moment.state_badges) {
@@ -54,7 +66,10 @@ struct SignsOfRun {
                         (line.kind == BadgeLine::Kind::log &&
                          std::ranges::count(line.entries, BadgeItem::Look::unsettled, &BadgeItem::look) > 0);
         has_changes = has_changes || line.shows_changes();
+        has_tally = has_tally || line.needed > 0;
+        has_vector = has_vector || line.kind == BadgeLine::Kind::vector;
         if (line.is_bar()) bar = line.label;
+        if (line.kind == BadgeLine::Kind::items) item = line.items.singular;
       }
   }
 };
@@ -74,9 +89,10 @@ std::vector<LegendEntry> Scene::legend() const {
   const Path line{{1, 8}, {24, 8}};
   const Shape curve = path_shape({{2, 13}, {9, 4}, {15, 11}, {23, 3}}, {Paint::accent, 1.8});
   const auto has_curve = [&](bool of_client) {
-    return form == Form::with_curve && std::ranges::any_of(cast_.cards, [&](const Card& card) {
-             return !card.curve.empty() && card.failures.empty() != of_client;
-           });
+    return std::ranges::any_of(cast_.cards, [&](const Card& card) {
+      return stage.arrangement.form_of(card) == Form::with_curve && !card.curve.empty() &&
+             card.failures.empty() != of_client;
+    });
   };
   std::vector<LegendEntry> entries;
   const auto add = [&](bool applies, const Shapes& sign, const UserText& words) {
@@ -86,9 +102,34 @@ std::vector<LegendEntry> Scene::legend() const {
       first.filled_by);
   add(form >= Form::token && !run.bar.empty(), {box_shape(Depth::fill, {2, 5, 22, 6}, 3, Paint::accent)},
       run.bar);
-  add((asks || run.has_suspects) && has_view_dots(cast_, form),
+  const bool has_replicas = stage.arrangement.kind == Arrangement::Kind::replicas,
+             has_dots = has_view_dots(cast_, form) && !has_replicas;
+  const bool has_bars = form <= Form::compact && std::ranges::any_of(cast_.cards, &Card::has_writes);
+  add(has_bars, {box_shape(Depth::fill, wide, 4, Paint::border)}, say(kSignEverywhere));
+  if (splits_.empty())
+    add(has_bars, {box_shape(Depth::fill, wide, 4, Paint::accent)}, say(kSignNotEverywhere));
+  else
+    add(has_bars,
+        {box_shape(Depth::fill, {1, 1, 11, 14}, 3, Paint::side1),
+         box_shape(Depth::fill, {14, 1, 11, 14}, 3, Paint::side2)},
+        say(kSignOnOneSide));
+  const bool has_moves = cast_.has_moves && form <= Form::compact;
+  add(has_moves, {box_shape(Depth::fill, square.grown(-2), 8, Paint::side1)}, say(kSignItem, run.item));
+  add(has_moves, {box_shape(Depth::fill, square.grown(-2), 8, Paint::wait_fill)}, say(kSignMustMove));
+  add(has_moves, {box_shape(Depth::fill, square.grown(-2), 8, Paint::none, {Paint::line, 1, Stroke::dotted})},
+      say(kSignNotHere));
+  add(run.has_vector && form <= Form::compact,
+      {box_shape(Depth::fill, square, 4, Paint::none, {Paint::dim, 1.1, Stroke::dashed})}, say(kSignBehind));
+  Shapes tally;
+  draw_tally({.count = 2, .places = 3, .needed = 2}, wide, tally);
+  add(run.has_tally && form < Form::token && std::ranges::none_of(cast_.cards, &Card::has_log), tally,
+      say(kSignNeeded));
+  add(run.has_doubts && has_dots,
+      {box_shape(Depth::fill, square.grown(-1), 8, Paint::wait_soft, {Paint::wait, 1, Stroke::dashed})},
+      say(kSignDoubted));
+  add((asks || run.has_suspects) && has_dots,
       {box_shape(Depth::fill, square.grown(-1), 8, Paint::none, {Paint::harm, 1, Stroke::dotted})},
-      say(kSignUnreachable));
+      say(run.has_doubts ? kSignRemoved : kSignUnreachable));
   const bool has_tile_views = form == Form::tile && !cast_.seen.empty();
   add(has_tile_views && std::ranges::all_of(stage.arrangement.placed.cards,
                                             [](const Box& box) { return box.width >= kLeastTileWithBar; }),
@@ -125,7 +166,7 @@ std::vector<LegendEntry> Scene::legend() const {
   add(asks || cast_.has_losses, {icon_shape(Icon::cross, square.grown(3), Paint::harm)}, say(kSignLost));
   add(has_curve(true), {icon_shape(Icon::client, square, Paint::dim)}, say(kSignResponse));
   add(has_curve(false), {curve}, say(kSignBarCurve));
-  add(run.has_changes && form < Form::token,
+  add(run.has_changes && form < Form::token && !has_replicas,
       {box_shape(Depth::fill, wide, 4, Paint::accent_soft, {Paint::accent})}, say(kNewLegend));
   return entries;
 }

@@ -7,6 +7,7 @@
 
 #include "gui/model/map/layout.hpp"
 #include "gui/model/scene/call_lines.hpp"
+#include "gui/model/scene/message_labels.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 
@@ -43,6 +44,7 @@ class LinkDrawer {
       if (stage_.arrangement.kind == Arrangement::Kind::topology && !drawn_.contains(link))
         shapes_.push_back(path_shape(route_of(link),
                                      stage_.arrangement.form == Form::tile ? Edge{Paint::line} : kOpenEdge));
+    for (Shape& shape : label_shapes(cast_, stage_, moment_, taken_)) shapes_.push_back(std::move(shape));
     for (Shape& shape : call_shapes(cast_, stage_, moment_, has_walls_, drawn_, taken_))
       shapes_.push_back(std::move(shape));
     for (const ConnectionLook& end : moment_.connections) draw_connection(end);
@@ -150,7 +152,7 @@ class LinkDrawer {
           continue;
         const Arrangement& all = stage_.arrangement;
         const auto row = [&](std::size_t card, const std::string& part) {
-          return part_row(cast_.cards[card], all.placed.cards[card], all.form, part);
+          return part_row(cast_.cards[card], all.placed.cards[card], all.form_of(cast_.cards[card]), part);
         };
         const Path path =
             route(row(pair.first, tie.part), row(pair.second, tie.peer_part), stage_.obstacles, true);

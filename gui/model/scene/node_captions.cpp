@@ -39,14 +39,22 @@ constexpr Text kSplit{"A split separates {0} from {1}.", "Una partición separa 
                "{0} {0:funciona|funcionan}, pero {1} {1:sospecha|sospechan} de {0:él|ellos}."},
     kOnlyTimer{"Recovery waits: {0} lasts {1} more.", "La recuperación espera: {0} vence en {1}."},
     kFlagCount{"On {0} of {1} nodes, this is true: {2}.", "En {0} de {1} nodos se cumple: {2}."},
-    kAllSee{"The {0} members see each other.", "Los {0} miembros se ven entre sí."},
-    kAllRun{"{0} {0:node is|nodes are} running.", "Hay {0} {0:nodo|nodos} en marcha."};
+    kAllSee{"The {0} members see each other.", "Los {0} miembros se ven entre sí."};
+constexpr Text kDownAndDoubted{
+    "{0} is down, and {1} {1:suspects|suspect} it. The first suspicion ends in {2}.",
+    "{0} está caído, y {1} {1:sospecha|sospechan} de él. La primera sospecha vence en {2}."},
+    kDownAndSuspected{"{0} is down, and {1} {1:suspects|suspect} it.",
+                      "{0} está caído, y {1} {1:sospecha|sospechan} de él."};
+constexpr Text kRedFigure{"{0} {0:counts|count} [{1}: {2}].", "{0} {0:registra|registran} [{1}: {2}]."},
+    kAllSucceed{"{0} {0:request has|requests have} succeeded, and none has failed.",
+                "{0} {0:petición ha|peticiones han} tenido éxito, y ninguna ha fallado."},
+    kSomeSucceed{"{0} {0:request has|requests have} succeeded, and {1} {1:has|have} not.",
+                 "{0} {0:petición ha|peticiones han} tenido éxito, y {1} no."};
 constexpr Text kSlowNodes{"{0} {0:works|work} more slowly than usual.",
                           "{0} {0:trabaja|trabajan} más despacio de lo normal."},
     kIntruders{"[{0} {0:intrudes|intrude}] on a link.", "[{0} se {0:ha|han} colado] en un enlace."},
     kConnected{"{0} of {1} {1:pair|pairs} of nodes {0:is|are} connected.",
-               "{0} de {1} {1:par|pares} de nodos {0:está conectado|están conectados}."},
-    kCalling{"{0} {0:calls|call} {1}.", "{0} {0:llama|llaman} a {1}."};
+               "{0} de {1} {1:par|pares} de nodos {0:está conectado|están conectados}."};
 constexpr Text kFailing{"[{0} {0:request|requests} did not succeed] in the last {1}.",
                         "[{0} {0:petición no tuvo|peticiones no tuvieron} éxito] en los últimos {1}."},
     kFailingAndDown{
@@ -98,11 +106,7 @@ NodeSet with_majority(NodeSet leaders, const CaptionChoice& choice) {
 }
 
 void propose_for_role(const Cast::Duty& duty, const Division& division, CaptionChoice& choice) {
-  const NodeSet holders = choice.nodes([&](NodeId node) {
-    return std::ranges::any_of(choice.look(node).titles, [&](const NodeTitle& title) {
-      return duty.is(title, *choice.cast.blueprint);
-    });
-  });
+  const NodeSet holders = choice.cast.holders_of(duty, choice.moment);
   const NodeSet down = failed_nodes(choice);
   const CaptionGap word{choice.cast.shown(duty.word)};
   const TimerLook* const timer = awaited_timer(choice.moment);
@@ -155,8 +159,9 @@ void propose_for_split(const Division& division, CaptionChoice& choice) {
                    {first, second, {choice.cast.shown(timer->label)}, {time_left_text(timer->left)}});
   const NodeSet viewers = nodes_with_views(choice);
   const bool is_unnoticed =
-      divides_peers && viewers.size() > 1 &&
-      std::ranges::all_of(viewers, [&](NodeId node) { return choice.look(node).together == viewers; });
+      divides_peers && viewers.size() > 1 && std::ranges::all_of(viewers, [&](NodeId node) {
+        return choice.look(node).together == viewers && choice.look(node).doubted.empty();
+      });
   choice.propose(CaptionRank::waiting, is_unnoticed ? kSplitUnnoticed : kSplit, {first, second});
 }
 
@@ -165,7 +170,8 @@ void propose_for_views(CaptionChoice& choice) {
   if (viewers.size() < 2) return;
   const auto is_closed = [&](const NodeSet& group) {
     return std::ranges::all_of(group, [&](NodeId node) {
-      return choice.look(node).failed.empty() && choice.look(node).together == group;
+      const NodeLook& look = choice.look(node);
+      return look.failed.empty() && look.doubted.empty() && look.together == group;
     });
   };
   const NodeSet &first = choice.look(viewers.front()).together, rest = set_difference(viewers, first);
@@ -179,11 +185,12 @@ void propose_for_views(CaptionChoice& choice) {
   if (follows_fault && is_closed(first) && is_closed(rest))
     choice.propose(CaptionRank::harm, kTwoGroups, {choice.names(first), choice.names(rest)});
   for (const NodeId viewer : viewers)
-    for (const NodeId suspect : choice.look(viewer).failed)
+    for (const NodeId suspect : set_union(choice.look(viewer).failed, choice.look(viewer).doubted))
       if (choice.look(suspect).runs())
         return choice.propose(CaptionRank::waiting, kSuspected,
                               {choice.names({suspect}), choice.names(choice.nodes([&](NodeId node) {
-                                 return contains(choice.look(node).failed, suspect);
+                                 return contains(choice.look(node).failed, suspect) ||
+                                        contains(choice.look(node).doubted, suspect);
                                }))});
 }
 
@@ -201,9 +208,17 @@ void propose_for_failures(CaptionChoice& choice) {
   }
   const NodeSet down = failed_nodes(choice);
   if (down.empty()) return;
-  if (const TimerLook* const timer = awaited_timer(choice.moment))
+  const TimerLook* const timer = awaited_timer(choice.moment);
+  const CaptionGap left{timer == nullptr ? UserText{} : time_left_text(timer->left)};
+  for (const NodeId one : down)
+    if (const NodeSet doubters =
+            choice.nodes([&](NodeId node) { return contains(choice.look(node).doubted, one); });
+        !doubters.empty())
+      choice.propose(CaptionRank::waiting, timer == nullptr ? kDownAndSuspected : kDownAndDoubted,
+                     {choice.names({one}), choice.names(doubters), left});
+  if (timer != nullptr)
     choice.propose(CaptionRank::waiting, kDownAndTimer,
-                   {choice.names(down), {choice.cast.shown(timer->label)}, {time_left_text(timer->left)}});
+                   {choice.names(down), {choice.cast.shown(timer->label)}, left});
   NodeSet unaware = nodes_with_views(choice);
   std::erase_if(unaware,
                 [&](NodeId node) { return !std::ranges::includes(choice.look(node).together, down); });
@@ -258,16 +273,33 @@ void propose_for_connections(CaptionChoice& choice) {
                   CaptionChoice::number(peers.size() * (peers.size() - 1) / 2)});
 }
 
-void propose_for_clients(CaptionChoice& choice) {
-  NodeSet callers, callees;
-  for (const Call& call : choice.cast.calls) {
-    const Card& caller = choice.cast.cards[call.caller];
-    if (caller.role != NodeRole::client || !call.is_in_use(choice.moment.time, kRateWindow)) continue;
-    callers = set_union(callers, caller.nodes);
-    callees = set_union(callees, choice.cast.cards[call.callee].nodes);
-  }
-  if (!callers.empty())
-    choice.propose(CaptionRank::calm, kCalling, {choice.names(callers), choice.names(callees)});
+/// The first red figure of the cards, summed over the nodes that have it.
+void propose_for_red_figure(CaptionChoice& choice) {
+  if (choice.moment.state_badges.empty()) return;
+  BadgeLine sum;
+  NodeSet owners;
+  for (const NodeId node : choice.nodes([](NodeId) { return true; }))
+    for (const BadgeLine& line : choice.badge(node).lines) {
+      if (line.kind != BadgeLine::Kind::harm || line.count == 0 ||
+          !(owners.empty() || line.label == sum.label))
+        continue;
+      sum.label = line.label;
+      sum.count += line.count;
+      insert(owners, node);
+    }
+  if (!owners.empty())
+    choice.propose(CaptionRank::calm, kRedFigure,
+                   {choice.names(owners), {choice.cast.shown(sum.label)}, CaptionChoice::number(sum.count)});
+}
+
+void propose_for_ended_requests(CaptionChoice& choice) {
+  const auto by_now = [&](const std::vector<SimTime>& times) {
+    return static_cast<std::uint64_t>(std::ranges::upper_bound(times, choice.moment.time) - times.begin());
+  };
+  const std::uint64_t ok = by_now(choice.cast.successes), failed = by_now(choice.cast.failures);
+  if (ok > 0)
+    choice.propose(CaptionRank::calm, failed == 0 ? kAllSucceed : kSomeSucceed,
+                   {CaptionChoice::number(ok), CaptionChoice::number(failed)});
 }
 
 void propose_for_links(CaptionChoice& choice) {
@@ -304,7 +336,8 @@ void propose_for_nodes(const Division& division, CaptionChoice& choice) {
                    {{choice.cast.shown(timer->label)}, {time_left_text(timer->left)}});
   propose_for_links(choice);
   if (choice.moment.has_connections) propose_for_connections(choice);
-  if (choice.best().says.empty()) propose_for_clients(choice);
+  if (choice.best().says.empty()) propose_for_red_figure(choice);
+  if (choice.best().says.empty()) propose_for_ended_requests(choice);
   if (!choice.best().says.empty()) return;
   const CaptionGap running =
       CaptionChoice::number(choice.nodes([&](NodeId node) { return choice.look(node).runs(); }).size());
@@ -312,7 +345,6 @@ void propose_for_nodes(const Division& division, CaptionChoice& choice) {
       !choice.moment.filled_by.empty() && !flagged.empty() && choice.cast.has_peers())
     choice.propose(CaptionRank::calm, kFlagCount,
                    {CaptionChoice::number(flagged.size()), running, {choice.moment.filled_by}});
-  choice.propose(CaptionRank::calm, kAllRun, {running});
 }
 
 }  // namespace netsplit::gui::scenes

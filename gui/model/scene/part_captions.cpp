@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 #include <set>
+#include <tuple>
 
 #include "gui/model/badges/badge_parts.hpp"
 #include "gui/model/scene/caption_choice.hpp"
@@ -25,6 +26,18 @@ constexpr Text kUnreplicated{
     "{0} aún acepta escrituras, pero [{1:la última no está|las {1} últimas no están} en ninguna réplica.]"},
     kSourceLacks{"{0} is the primary, and [lacks {1} {1:write|writes} that {2} has.]",
                  "{0} es el primario, y [le {1:falta|faltan} {1} {1:escritura|escrituras} que tiene {2}.]"};
+constexpr Text kBothWrite{"[{0} are both primary], and each has writes that the other lacks.",
+                          "[{0} son primarios a la vez], y cada uno tiene escrituras que le faltan al otro."},
+    kDropsConfirmed{"[{0} drops {1} confirmed {1:write|writes}.]",
+                    "[{0} descarta {1} {1:escritura confirmada|escrituras confirmadas}.]"},
+    kDropsWrites{"[{0} drops {1} {1:write|writes}] that the primary lacks.",
+                 "[{0} descarta {1} {1:escritura|escrituras}] que el primario no tiene."},
+    kHasDropped{"[{0} has dropped {1} {1:write|writes}] that the primary lacked.",
+                "[{0} ha descartado {1} {1:escritura|escrituras}] que el primario no tenía."};
+constexpr Text kItemsMove{"{0} of {1} move to {2}: {3} {3:has|have} arrived, and {4} {4:has|have} not.",
+                          "Se trasladan {0} de {1} a {2}: {3:ha|han} llegado {3} y {4:falta|faltan} {4}."},
+    kItemsMoved{"{0} of {1} {0:has|have} moved to {2}.", "Se {0:ha|han} trasladado {0} de {1} a {2}."},
+    kLargestShare{"{2} holds the most: {0} of {1}.", "{2} es el que más tiene: {0} de {1}."};
 constexpr Text kRefuses{"[{0} {0:is|are} full and {0:refuses|refuse} requests.]",
                         "[{0} {0:está lleno y rechaza|están llenos y rechazan} peticiones.]"},
     kRefusesBesideIdle{
@@ -37,9 +50,6 @@ constexpr Text kRefuses{"[{0} {0:is|are} full and {0:refuses|refuse} requests.]"
                "Hay {0} {0:petición|peticiones} en curso y {1} en espera."},
     kHeldBack{"{0} {0:holds|hold} {1} {1:message|messages} back.",
               "{0} {0:retiene|retienen} {1} {1:mensaje|mensajes}."};
-constexpr Text kNoRequest{"No request is in service.", "No hay ninguna petición en curso."},
-    kNoneWaits{"{0} {0:request is|requests are} in service, and none waits.",
-               "Hay {0} {0:petición|peticiones} en curso, y ninguna espera."};
 constexpr Text kLackEntries{"{0} {0:lacks|lack} entries that {1} {1:has|have}.",
                             "A {0} {0:le|les} faltan entradas que {1} ya {1:tiene|tienen}."},
     kAllLackEntries{"No node has all the entries.", "Ningún nodo tiene todas las entradas."},
@@ -107,10 +117,69 @@ void propose_for_residents(const Tray& tray, CaptionChoice& choice) {
   choice.propose(CaptionRank::harm, kLiveNowhere, {lost});
 }
 
+/// The followers of a deposed primary drop the same writes, so the sentence names the first node that drops
+/// most.
+void propose_for_drops(CaptionChoice& choice) {
+  NodeId loser = kNobody;
+  WritesLook most;
+  for (const NodeId node : choice.nodes([&](NodeId one) { return choice.badge(one).writes.has_value(); })) {
+    const WritesLook own = choice.badge(node).writes.value_or(WritesLook{});
+    if (std::tie(own.is_dropping, own.confirmed, own.dropped) >
+        std::tie(most.is_dropping, most.confirmed, most.dropped))
+      std::tie(loser, most) = std::pair{node, own};
+  }
+  if (most.dropped == 0) return;
+  if (!most.is_dropping)
+    choice.propose(CaptionRank::activity, kHasDropped,
+                   {choice.names({loser}), CaptionChoice::number(most.dropped)});
+  else if (most.confirmed > 0)
+    choice.propose(CaptionRank::harm, kDropsConfirmed,
+                   {choice.names({loser}), CaptionChoice::number(most.confirmed)});
+  else
+    choice.propose(CaptionRank::harm, kDropsWrites,
+                   {choice.names({loser}), CaptionChoice::number(most.dropped)});
+}
+
+void propose_for_items(CaptionChoice& choice) {
+  // An item in transit counts at its sender until the receiver has confirmed it.
+  std::uint64_t all = 0, sent = 0, arrived = 0, awaited = 0;
+  NodeSet receivers;
+  const ItemsLook* fullest = nullptr;
+  const NodeSet holders = choice.nodes([&](NodeId node) { return choice.badge(node).items.has_value(); });
+  for (const NodeId node : holders) {
+    const ItemsLook& items = choice.badge(node).items.value();
+    all += items.staying + items.leaving + items.left;
+    sent += items.leaving + items.left;
+    arrived += items.received();
+    awaited += items.awaited;
+    if (items.received() + items.awaited > 0) receivers.push_back(node);
+    if (fullest == nullptr || items.held() > fullest->held()) fullest = &items;
+  }
+  if (holders.size() < 2 || all == 0 || fullest == nullptr) return;
+  const CaptionGap of_all{joined(CaptionChoice::number(all).words, " ", fullest->plural)};
+  const auto number = CaptionChoice::number;
+  const std::uint64_t moving = std::max(sent, arrived + awaited);
+  if (!receivers.empty() && arrived < moving)
+    choice.propose(
+        CaptionRank::waiting, kItemsMove,
+        {number(moving), of_all, choice.names(receivers), number(arrived), number(moving - arrived)});
+  else if (!receivers.empty())
+    choice.propose(CaptionRank::calm, kItemsMoved, {number(moving), of_all, choice.names(receivers)});
+  else
+    choice.propose(CaptionRank::calm, kLargestShare,
+                   {number(fullest->held()), of_all, choice.names({fullest->node})});
+}
+
 void propose_for_writes(CaptionChoice& choice) {
+  propose_for_drops(choice);
   const NodeSet sources = choice.nodes(
       [&](NodeId node) { return choice.badge(node).writes && choice.badge(node).writes->is_source; });
-  // Two of them have the sentence of their role.
+  const auto lacks_the_others = [&](NodeId node) {
+    return choice.badge(node).writes.value_or(WritesLook{}).missing > 0;
+  };
+  if (sources.size() == 2 && std::ranges::all_of(sources, lacks_the_others))
+    choice.propose(CaptionRank::harm, kBothWrite, {choice.names(sources)});
+  // Otherwise several of them have the sentence of their role.
   if (sources.size() != 1) return;
   const WritesLook writes = choice.badge(sources.front()).writes.value_or(WritesLook{});
   if (writes.missing > 0)
@@ -163,19 +232,16 @@ void propose_for_queues(CaptionChoice& choice) {
     choice.propose(CaptionRank::waiting, idle.empty() ? kLongQueue : kLongBesideIdle,
                    {choice.names(busy), waiting(busy), choice.names(idle)});
   }
-  if (const NodeSet holders = nodes_that_hold_back(choice); !holders.empty())
-    choice.propose(CaptionRank::waiting, kHeldBack, {choice.names(holders), waiting(holders)});
-  const NodeSet all = servers([](const QueueLook&) { return true; });
-  if (all.empty()) return;
-  const std::uint64_t in_service = sum_over(all, &QueueLook::in_service, choice);
-  choice.propose(CaptionRank::calm,
-                 sum_over(all, &QueueLook::length, choice) > 0 ? kInService
-                 : in_service > 0                              ? kNoneWaits
-                                                               : kNoRequest,
-                 {CaptionChoice::number(in_service), waiting(all)});
+  if (const NodeSet all = servers([](const QueueLook&) { return true; });
+      sum_over(all, &QueueLook::length, choice) > 0)
+    choice.propose(CaptionRank::calm, kInService,
+                   {CaptionChoice::number(sum_over(all, &QueueLook::in_service, choice)), waiting(all)});
 }
 
-void propose_declared(CaptionChoice& choice) {
+void propose_declared(const Division& division, CaptionChoice& choice) {
+  const auto side_of = [&](NodeId node) {
+    return division.empty() ? 0 : division[choice.cast.card_of[node.index()]];
+  };
   for (const NodeId author : choice.nodes([&](NodeId node) { return !choice.look(node).is_paused; }))
     for (const BadgeCaption& caption : choice.badge(author).captions) {
       if (!choice.best().says.empty() && caption.rank <= choice.best().rank) continue;
@@ -184,8 +250,9 @@ void propose_declared(CaptionChoice& choice) {
       const auto is_same = [&](const BadgeCaption& other) {
         return address(other) == address(caption) && other.values == caption.values;
       };
-      std::vector gaps{choice.names(choice.nodes(
-          [&](NodeId node) { return std::ranges::any_of(choice.badge(node).captions, is_same); }))};
+      std::vector gaps{choice.names(choice.nodes([&](NodeId node) {
+        return side_of(node) == side_of(author) && std::ranges::any_of(choice.badge(node).captions, is_same);
+      }))};
       for (const Value& value : caption.values)
         gaps.push_back(value.type == ValueType::nodes
                            ? choice.names(value.nodes)
@@ -220,11 +287,17 @@ void propose_for_cells(CaptionChoice& choice) {
 
 }  // namespace
 
-void propose_for_parts(const Tray& tray, CaptionChoice& choice) {
+void propose_for_parts(const Tray& tray, const Division& division, CaptionChoice& choice) {
   propose_for_residents(tray, choice);
   propose_for_writes(choice);
   propose_for_queues(choice);
-  propose_declared(choice);
+  propose_declared(division, choice);
+  // A protocol's own sentence can say why.
+  if (const NodeSet holders = nodes_that_hold_back(choice); !holders.empty())
+    choice.propose(
+        CaptionRank::waiting, kHeldBack,
+        {choice.names(holders), CaptionChoice::number(sum_over(holders, &QueueLook::length, choice))});
+  propose_for_items(choice);
   propose_for_cells(choice);
 }
 

@@ -6,6 +6,8 @@
 #include <variant>
 
 #include "gui/model/scene/links.hpp"
+#include "gui/model/scene/message_labels.hpp"
+#include "gui/model/scene/replica_card.hpp"
 #include "gui/model/scene/tiles.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
@@ -18,6 +20,7 @@ namespace {
 constexpr Text kFrameZone{"zone {}", "zona {}"};
 constexpr Text kFrameMachine{"machine {}", "máquina {}"};
 constexpr Text kFrameSide{"{0} of {1} nodes", "{0} de {1} nodos"};
+constexpr Text kFrameReplicas{"{0} of {1} replicas", "{0} de {1} réplicas"};
 constexpr Text kFaultSince{"{0}, since {1}", "{0}, desde los {1}"};
 
 constexpr double kHeadRow = 30, kNarrowRoom = 700;
@@ -52,6 +55,25 @@ std::optional<Icon> link_fault_icon(const Band& band, const Blueprint& blueprint
   return {};
 }
 
+/// The sentence of a stop may need two lines, and any caption does in a narrow room.
+double caption_height(const Scenario& scenario, const Room& room) {
+  if (room.size.x < kNarrowRoom * room.zoom) return 52;
+  const bool has_sentences =
+      std::ranges::any_of(scenario.bookmarks, [](const Bookmark& stop) { return !stop.says.empty(); });
+  return has_sentences ? 44 : 38;
+}
+
+void draw_card(const Cast& cast, std::size_t number, const Arrangement& all, const CardState& state,
+               Shapes& shapes) {
+  const Card& card = cast.cards[number];
+  const Box& box = all.placed.cards[number];
+  if (all.form == Form::tile) return draw_tile(cast, card, box, state, shapes);
+  for (Shape& shape : all.kind == Arrangement::Kind::replicas
+                          ? replica_card_shapes(cast, card, box, state)
+                          : card_shapes(cast, card, box, all.form_of(card), state))
+    shapes.push_back(std::move(shape));
+}
+
 Shapes in_painting_order(Shapes shapes) {
   // A sort would move each shape many times.
   Shapes sorted;
@@ -67,7 +89,7 @@ Shapes in_painting_order(Shapes shapes) {
 Scene::Scene(const Recording& recording, const Room& room, bool has_display_names)
     : cast_(cast_of(recording, has_display_names)),
       room_(room),
-      caption_(room.size.x < kNarrowRoom * room.zoom ? 52 : 38),
+      caption_(caption_height(recording.blueprint->scenario, room)),
       head_(caption_) {
   for (const auto& moment : cast_.samples) {
     if (const Division& sides = division(*moment); !sides.empty()) splits_[moment->time] = sides;
@@ -127,19 +149,22 @@ void Scene::draw_frame(const Frame& frame, const Stage& stage, const Moment& mom
   else if (is_split)
     shapes.push_back(box_shape(Depth::frame, {row.x, row.bottom() - 1, row.width, 2}, 0, ink));
   if (frame.kind == Frame::Kind::side) {
-    const auto is_member = [&](const Card& card) { return card.is_peer() && moment.exists(card.node()); };
+    const auto is_member = [&](const Card& card) {
+      return (card.is_peer() || card.has_writes) && moment.exists(card.node());
+    };
     const auto own =
         std::ranges::count_if(frame.cards, [&](std::size_t c) { return is_member(cast_.cards[c]); });
     if (is_split && own > 0)
-      shapes.push_back(text_shape(say(kFrameSide, own, std::ranges::count_if(cast_.cards, is_member)), title,
-                                  {has_tiles ? 16.0 : 14.0, ink, true}));
+      shapes.push_back(text_shape(say(cast_.has_only_replicas ? kFrameReplicas : kFrameSide, own,
+                                      std::ranges::count_if(cast_.cards, is_member)),
+                                  title, {has_tiles ? 16.0 : 14.0, ink, true}));
   } else if (frame.has_title()) {
     const bool is_group = frame.kind == Frame::Kind::group;
     const UserText name = cast_.shown(both(frame.name)),
                    state = has_tiles ? usual_state(frame, cast_, moment) : UserText{};
     row.take_left(title.width);
-    if (has_tiles && text_width(state, {13}) <= row.width)
-      shapes.push_back(text_shape(state, row, {13, ink, false, Align::right}));
+    if (has_tiles && text_width(state, {14}) <= row.width)
+      shapes.push_back(text_shape(state, row, {14, ink, false, Align::right}));
     const Icon icon = is_group     ? role_icon(cast_.cards[frame.cards.front()].role)
                       : is_machine ? Icon::machine
                                    : Icon::zone;
@@ -161,7 +186,7 @@ void Scene::draw_head(const Moment& moment, const Stage& stage, bool is_calm, Sh
           {say(kFaultSince, cast_.shown(fault_title(band.fault, *cast_.blueprint)), short_time(band.begin)),
            Paint::surface, Paint::harm, Paint::none, icon});
   }
-  if (moment.held != 0 && head_ > caption_)
+  if (moment.held != 0 && head_ > caption_ && stage.arrangement.kind != Arrangement::Kind::replicas)
     pills.push_back({held_counter(moment), Paint::harm, Paint::surface, Paint::harm, Icon::pause});
   if (const UserText line = scene_line(moment.state_badges, *cast_.blueprint);
       !line.empty() && head_ > caption_ && !is_calm)
@@ -178,7 +203,7 @@ void Scene::draw_head(const Moment& moment, const Stage& stage, bool is_calm, Sh
   }
 }
 
-Shapes Scene::shapes(const Moment& moment, const Moment* earlier) const {
+Shapes Scene::shapes(const Moment& moment, const Moment* earlier, const Bookmark* stop) const {
   const Stage& stage = stage_at(moment);
   const Placed& placed = stage.arrangement.placed;
   const bool is_split = !division(moment).empty();
@@ -192,35 +217,37 @@ Shapes Scene::shapes(const Moment& moment, const Moment* earlier) const {
   for (Shape& shape : link_shapes(cast_, stage, moment, is_split)) shapes.push_back(std::move(shape));
   const CardState state{moment, side_colours(stage, is_split), earlier};
   for (std::size_t c = 0; c < cast_.cards.size(); ++c)
-    if (moment.is_vacant(cast_.cards[c].node())) continue;
-    else if (stage.arrangement.form == Form::tile)
-      draw_tile(cast_, cast_.cards[c], placed.cards[c], state, shapes);
-    else
-      for (Shape& shape : card_shapes(cast_, cast_.cards[c], placed.cards[c], stage.arrangement.form, state))
-        shapes.push_back(std::move(shape));
+    if (!moment.is_vacant(cast_.cards[c].node())) draw_card(cast_, c, stage.arrangement, state, shapes);
   const Box& whole = stage.arrangement.whole;
   const Tray tray = cast_.has_tray ? tray_at(moment, cast_) : Tray{};
   draw_tray(tray, moment, cast_, {12, whole.height - kTrayRow + 3, whole.width - 24, kTrayRow - 7}, shapes);
   const Caption caption = caption_at(moment, cast_, division(moment), tray);
   draw_head(moment, stage, caption.rank == CaptionRank::calm, shapes);
-  draw_caption(caption, {14, 6, whole.width - 28, caption_ - 6}, shapes);
+  for (Shape& line : caption_shapes(stop == nullptr ? caption : caption_at_stop(*stop, moment), moment))
+    shapes.push_back(std::move(line));
   return in_painting_order(std::move(shapes));
 }
 
 Shapes Scene::opened(NodeId node, const Moment& moment) const {
   const Stage& stage = stage_at(moment);
   const std::uint32_t card = node.index() < cast_.card_of.size() ? cast_.card_of[node.index()] : kNone;
-  if (card == kNone || moment.is_vacant(node) || stage.arrangement.form <= Form::compact) return {};
+  if (card == kNone || moment.is_vacant(node)) return {};
+  std::vector<Box> taken;
+  Shapes labels = label_shapes(cast_, stage, moment, taken, node);
+  if (stage.arrangement.form_of(cast_.cards[card]) <= Form::compact &&
+      stage.arrangement.kind != Arrangement::Kind::replicas)
+    return labels;
   if (whole_sizes_.empty() && cast_.cards.size() <= kMostCards) whole_sizes_ = card_sizes(cast_, Form::card);
   const Point size = whole_sizes_.empty() ? card_size(cast_, cast_.cards[card], Form::card, {moment, {}})
                                           : whole_sizes_[card];
-  if (size.x > stage.arrangement.whole.width) return {};
+  if (size.x > stage.arrangement.whole.width) return labels;
   Box box = Box::around(stage.arrangement.placed.cards[card].middle(), size);
   box.x = std::max(2.0, std::min(box.x, stage.arrangement.whole.width - box.width - 2));
   box.y = std::max(2.0, std::min(box.y, stage.arrangement.whole.height - box.height - 2));
   Shapes shapes = card_shapes(cast_, cast_.cards[card], box, Form::card,
                               {moment, side_colours(stage, !division(moment).empty())});
   shapes.front().ink = Paint::accent;
+  for (Shape& label : labels) shapes.push_back(std::move(label));
   return in_painting_order(std::move(shapes));
 }
 
@@ -228,10 +255,25 @@ Caption Scene::caption(const Moment& moment) const {
   return caption_at(moment, cast_, division(moment), cast_.has_tray ? tray_at(moment, cast_) : Tray{});
 }
 
+Caption Scene::caption_at_stop(const Bookmark& stop, const Moment& moment) const {
+  if (Caption usual = caption(moment); stop.says.empty() && !usual.says.empty()) return usual;
+  return stop_caption(stop.words(), cast_);
+}
+
+Shapes Scene::caption_shapes(const Caption& caption, const Moment& moment) const {
+  Shapes lines;
+  draw_caption(caption, {14, 6, stage_at(moment).arrangement.whole.width - 28, caption_ - 6}, lines);
+  return lines;
+}
+
+bool Scene::is_caption(const Shape& shape) const {
+  return shape.node == kNobody && shape.kind == Shape::Kind::text && shape.box.y < caption_;
+}
+
 bool Scene::stays_bright(const Shape& shape) const {
-  return shape.node == kNobody &&
-         (shape.ink == Paint::harm || shape.fill == Paint::harm || shape.ink == Paint::surface ||
-          (shape.kind == Shape::Kind::text && shape.box.y < caption_));
+  return is_caption(shape) ||
+         (shape.node == kNobody &&
+          (shape.ink == Paint::harm || shape.fill == Paint::harm || shape.ink == Paint::surface));
 }
 
 }  // namespace netsplit::gui::scenes

@@ -13,6 +13,9 @@ namespace netsplit::gui::scenes {
 
 inline constexpr std::size_t kMostLegendEntries = 6;
 
+/// The room for the picture of a page at 1366x768, and on a phone. A page scales the scene that fits better.
+inline constexpr Room kLaptopPage{{1010, 500}}, kPhonePage{{386, 394}};
+
 inline constexpr Text kRoutineSwitch{"Routine messages", "Mensajes de rutina"};
 
 struct LegendEntry {
@@ -33,13 +36,19 @@ class Scene {
   /// The stage of the split that acts, or else of the last one before, or else of the first.
   const Stage& stage_at(const Moment& moment) const;
   /// In units of the moment's stage, and in the order of painting. See CardState for `earlier`.
-  Shapes shapes(const Moment& moment, const Moment* earlier = nullptr) const;
-  /// The whole card of a node, over its short form. Empty if the stage has whole cards.
+  /// At `stop`, the caption is that of caption_at_stop().
+  Shapes shapes(const Moment& moment, const Moment* earlier = nullptr, const Bookmark* stop = nullptr) const;
+  /// The whole card of a node over its short form, and the labels of its messages if there are too many.
   Shapes opened(NodeId node, const Moment& moment) const;
   /// The signs of the whole run. It leaves room for the names of two messages.
   std::vector<LegendEntry> legend() const;
   /// The sentence above the cards.
   Caption caption(const Moment& moment) const;
+  /// The stop's own sentence. A stop that only asks keeps the usual caption, or has its question instead of
+  /// none.
+  Caption caption_at_stop(const Bookmark& stop, const Moment& moment) const;
+  Shapes caption_shapes(const Caption& caption, const Moment& moment) const;
+  bool is_caption(const Shape& shape) const;
   /// Whether an explanation never dims this shape: the caption, and the signs of faults.
   bool stays_bright(const Shape& shape) const;
 

@@ -1,8 +1,10 @@
 #include "gui/model/scene/stage.hpp"
-#include "gui/model/scene/tray.hpp"
 
 #include <algorithm>
 #include <cmath>
+
+#include "gui/model/scene/replica_layout.hpp"
+#include "gui/model/scene/tray.hpp"
 
 namespace netsplit::gui::scenes {
 namespace {
@@ -20,6 +22,7 @@ Stage::Stage(const Cast& cast, Division sides, const Room& room, double head)
   for (const Frame& frame : arrangement.placed.frames)
     if (frame.has_title()) obstacles.push_back(frame.title());
   if (arrangement.kind == Arrangement::Kind::grids) add_lines_between_grids(cast);
+  else if (arrangement.kind == Arrangement::Kind::replicas) add_replica_lines(cast);
   else if (arrangement.kind != Arrangement::Kind::topology) add_lines(cast);
   if (arrangement.has_log_column) add_routes_beside_logs(cast);
 }
@@ -39,6 +42,21 @@ void Stage::add_lines_between_grids(const Cast& cast) {
     const auto [line, is_new] = line_of_grids_.try_emplace({from, to}, lines.size());
     if (is_new) lines.push_back({{}, route(boxes[from], boxes[to], boxes, true)});
     lines[line->second].calls.push_back(c);
+  }
+}
+
+void Stage::add_replica_lines(const Cast& cast) {
+  const Placed& placed = arrangement.placed;
+  for (std::size_t c = 0; c < cast.calls.size(); ++c) {
+    const Call& call = cast.calls[c];
+    Path path = replica_route(cast, placed, call.caller, call.callee);
+    const auto is_in_the_way = [&](const Box& box) { return passes_through(path, box.grown(-1)); };
+    if (std::ranges::any_of(obstacles, is_in_the_way)) path = route_between(call.caller, call.callee);
+    routes_[{call.caller, call.callee}] = path;
+    routes_[{call.callee, call.caller}] = reversed(path);
+    const bool joins_replicas = cast.cards[call.caller].has_writes && cast.cards[call.callee].has_writes;
+    const bool joins_heads = heads_column(placed, call.caller) && heads_column(placed, call.callee);
+    if (call.is_shown() || joins_heads) lines.push_back({{c}, std::move(path), joins_replicas, joins_heads});
   }
 }
 
@@ -150,10 +168,13 @@ double Stage::wall_share(const Path& path) const {
   return 0.5;
 }
 
-std::optional<Box> Stage::free_spot(const Path& path, Point size, const std::vector<Box>& taken) const {
+std::optional<Box> Stage::free_spot(const Path& path, Point size, const std::vector<Box>& taken,
+                                    double at) const {
   Path spots;
-  for (const double share : {0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2})
-    spots.push_back(start_of(path, share).back());
+  // The ends stay free for the arrowheads.
+  at = std::clamp(at, 0.2, 0.8);
+  for (const double by : {0.0, 0.1, -0.1, 0.2, -0.2, 0.3, -0.3})
+    spots.push_back(start_of(path, std::clamp(at + by, 0.2, 0.8)).back());
   const Point middle = spots.front();
   spots.insert(spots.end(), {{middle.x, middle.y - size.y / 2 - 5},
                              {middle.x + size.x / 2 + 6, middle.y},

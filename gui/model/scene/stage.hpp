@@ -18,6 +18,8 @@ struct CallLine {
   Path path{};
   /// It joins equals, and shows only while a message takes it. It then has the route of their cards.
   bool is_passing = false;
+  /// It joins the heads of two columns. At a wall, it shows the routine messages that the split stops.
+  bool shows_lost_routine = false;
 };
 
 class Stage {
@@ -36,8 +38,10 @@ class Stage {
   }
   /// The share of a route at which it meets a wall. 0.5 if it meets none.
   double wall_share(const Path& path) const;
-  /// A box of that size on the path or beside it that covers no card, no title and none of `taken`.
-  std::optional<Box> free_spot(const Path& path, Point size, const std::vector<Box>& taken) const;
+  /// A box of that size on the path or beside it that covers no card, no title and none of `taken`. It
+  /// lies near the share `at` of the path.
+  std::optional<Box> free_spot(const Path& path, Point size, const std::vector<Box>& taken,
+                               double at = 0.5) const;
 
   Division division;
   Arrangement arrangement;
@@ -48,6 +52,7 @@ class Stage {
  private:
   void add_lines(const Cast& cast);
   void add_lines_between_grids(const Cast& cast);
+  void add_replica_lines(const Cast& cast);
   void add_routes_beside_logs(const Cast& cast);
   /// The frame that takes the line from `other` in the place of `card`. Null if the line goes to the card.
   const Frame* frame_for(std::size_t card, std::size_t other, const Cast& cast) const;

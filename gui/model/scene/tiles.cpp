@@ -49,15 +49,15 @@ class Tile {
                                 : is_mistaken_ ? Edge{Paint::wait, 1.5}
                                 : has_flag()   ? Edge{Paint::accent, 1.5}
                                                : Edge{is_large ? Paint::border : Paint::none}));
-    Box room = box.grown(is_large ? -box.height / 8 : -2);
+    Box room = box.grown(is_large ? -std::min(box.height / 8, (box.height - 30) / 2) : -2);
     const Paint ink = ground == Paint::accent ? Paint::surface : condition ? condition->ink : Paint::text;
     if (!is_large) {
       if (bar() != nullptr)
         draw_level(room.width < kLeastNamedTile ? room : room.take_left(std::round(room.width / 4)));
-      return draw_name(room, {13, ink, true, Align::centre});
+      return draw_name(room, {14, ink, true, Align::centre});
     }
-    draw_name(room.take_top(0.56 * room.height), {15, ink, true});
-    if (condition) shapes_.push_back(text_shape(condition->words, room, {13, ink}));
+    draw_name(room.take_top(0.52 * room.height), {15, ink, true});
+    if (condition) shapes_.push_back(text_shape(condition->words, room, {14, ink}));
     else if (has_view()) draw_view(room);
     else if (badge_ != nullptr) draw_value(room);
   }
@@ -81,7 +81,8 @@ class Tile {
         (lettering.align == Align::left ? 0.62 : 0.85) * text_width(card_.name, lettering) > row.width &&
         card_.nodes.size() == 1;
     const UserText& name = is_long && brief != cast_.short_names.end() ? brief->second : card_.name;
-    if (row.width + 4 >= kLeastNamedTile) shapes_.push_back(text_shape(name, row, lettering));
+    if (row.width + 4 >= kLeastNamedTile && row.height >= 14)
+      shapes_.push_back(text_shape(name, row, lettering));
   }
 
   void draw_level(Box room) {
@@ -98,7 +99,7 @@ class Tile {
 
   void draw_value(Box row) {
     if (bar() != nullptr) {
-      shapes_.push_back(text_shape(bar()->value, row.take_right(32), {13, Paint::dim, false, Align::right}));
+      shapes_.push_back(text_shape(bar()->value, row.take_right(32), {14, Paint::dim, false, Align::right}));
       return draw_badge_line(*bar(), row, Paint::text, shapes_);
     }
     for (BadgeLine& line : main_lines(badge_->lines, 1)) {
@@ -110,7 +111,7 @@ class Tile {
   void draw_view(Box row) {
     const std::ptrdiff_t seen = std::ssize(look_.together);
     shapes_.push_back(text_shape(both(count_text(seen)), row.take_right(26),
-                                 {13, is_mistaken_ ? Paint::wait : Paint::dim, is_mistaken_, Align::right}));
+                                 {14, is_mistaken_ ? Paint::wait : Paint::dim, is_mistaken_, Align::right}));
     Box track = Box::around(row.middle(), {row.width, 8});
     const double each = track.width / static_cast<double>(cast_.members_for(look_, moment_));
     shapes_.push_back(box_shape(Depth::fill, track, 2, Paint::sunken));

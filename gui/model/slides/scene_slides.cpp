@@ -8,6 +8,7 @@
 #include <tuple>
 
 #include "gui/model/map/tokens.hpp"
+#include "gui/model/recording/step_kind.hpp"
 #include "gui/model/scene/scene.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/words/text_page.hpp"
@@ -20,7 +21,8 @@ constexpr Box kWholeScene{kSlideMargin, 92, 1512, 744}, kSceneBesideText{kSlideM
     kTextBesideScene{1114, 100, 442, 736}, kSceneAboveCaption{kSlideMargin, 92, 1512, 660},
     kFilmCaption{kSlideMargin, 780, 1512, 56};
 constexpr Text kSlideAnswer{"Answer: {}", "Respuesta: {}"};
-constexpr int kFilmFrames = 80, kFilmSeconds = 24;
+/// The last frames hold the last picture for 3 s.
+constexpr int kFilmFrames = 80, kHeldFrames = 10, kFilmSeconds = 24;
 constexpr std::size_t kMostFilmMessages = 240;
 
 Shape moved_shape(Shape shape, Point origin, double scale) {
@@ -148,6 +150,21 @@ std::string frame_messages(const Recording& recording, const Scene& scene, const
   return elements;
 }
 
+/// Begins a second before the first fault. Ends when the last confirmed write is dropped, or else with the
+/// run.
+std::pair<SimTime, SimTime> film_period(const Recording& recording) {
+  SimTime fault = kForever, dropped = kStart;
+  for (const Band& band : recording.bands)
+    if (band.kind == Band::Kind::fault && nature_of(band.fault, *recording.blueprint) == StepNature::fault)
+      fault = std::min(fault, band.begin);
+  for (const Entry& entry : recording.entries)
+    if (entry.record.kind == RecordKind::operation &&
+        static_cast<netsplit::Outcome>(entry.record.index) == netsplit::Outcome::discard)
+      dropped = entry.record.time;
+  if (fault >= recording.end()) return {kStart, recording.end()};
+  return {std::max(kStart, fault - std::chrono::seconds{1}), dropped > fault ? dropped : recording.end()};
+}
+
 }  // namespace
 }  // namespace netsplit::gui::scenes
 
@@ -190,14 +207,16 @@ std::string animated_svg(Player& player, const Lesson& lesson, Language language
   // Each element once, with its frames. Within a depth, a wider shape lies below a narrower one.
   std::map<std::tuple<pictures::Depth, double, std::string>, std::vector<bool>> elements;
   std::string messages, all;
-  const Duration step = (player.recording().end() - kStart) / kFilmFrames;
+  constexpr int kLastStep = kFilmFrames - scenes::kHeldFrames;
+  const auto [begin, end] = scenes::film_period(player.recording());
+  const Duration step = (end - begin) / kLastStep;
   for (int frame = 0; frame < kFilmFrames; ++frame) {
-    const Moment moment = player.at(kStart + step * (frame + 1));
+    const Moment moment = player.at(frame < kLastStep ? begin + step * frame : end);
     pictures::Shapes page = scenes::scene_page(*scene, scenes::kSceneAboveCaption, moment);
-    page.push_back(
-        box_shape(pictures::Depth::fill,
-                  {pictures::kSlideMargin, 764, scenes::kFilmCaption.width * (frame + 1) / kFilmFrames, 6}, 3,
-                  Paint::accent));
+    page.push_back(box_shape(pictures::Depth::fill,
+                             {pictures::kSlideMargin, 764,
+                              scenes::kFilmCaption.width * std::min(frame + 1, kLastStep) / kLastStep, 6},
+                             3, Paint::accent));
     if (const std::size_t told = lesson.lines_by(moment.time); told > 0) {
       const Lesson::Line line = lesson.lines[told - 1].at(moment.time);
       page.push_back(text_shape(joined(scenes::short_time(line.time), ": ",
@@ -211,7 +230,7 @@ std::string animated_svg(Player& player, const Lesson& lesson, Language language
       elements.try_emplace({shape.depth, -shape.box.width, svg_element(shape, language)}, kFilmFrames, false)
           .first->second[static_cast<std::size_t>(frame)] = true;
     // A viewer without animation would show the messages of its frame in a corner.
-    if (frame != kFilmFrames / 2)
+    if (frame != kFilmFrames / 2 && frame < kLastStep)
       messages += scenes::frame_messages(player.recording(), *scene, moment, moment.time + step,
                                          static_cast<std::size_t>(frame));
   }

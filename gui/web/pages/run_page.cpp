@@ -54,8 +54,7 @@ void take_messages(const Recording& recording, SimTime fault, RunPage& run_page)
   run_page.messages_until = part.last == part.all ? run_page.until : run_page.flights[part.last].sent;
   keep(run_page.flights, part);
   for (std::size_t i = 0; i < run_page.flights.size(); ++i)
-    if (const std::int64_t bytes = recording.bytes_of(run_page.flights[i]); bytes >= kLargeMessage)
-      run_page.lorries.emplace_back(i, bytes);
+    if (recording.bytes_of(run_page.flights[i]) >= kLargeMessage) run_page.large_flights.push_back(i);
   for (std::uint16_t name = 0; name < recording.message_names.size(); ++name)
     run_page.message_names.push_back(
         {recording.message_name(name, Language::english), recording.message_name(name, Language::spanish)});
@@ -180,13 +179,17 @@ void take_looks(Player& player, RunPage& run_page, const Progress& progress) {
   }
 }
 
-void take_tables(Player& player, RunPage& run_page) {
+void take_stops(Player& player, RunPage& run_page) {
   for (const Bookmark& bookmark : run_page.bookmarks) {
     run_page.shown.emplace_back();
     const SimTime at = kStart + bookmark.at;
-    if (bookmark.tables.empty() || at < run_page.from || at > run_page.until) continue;
-    player.at(at);
-    run_page.shown.back() = show_tables(bookmark, player.simulation());
+    if (at < run_page.from || at > run_page.until) {
+      run_page.pictures.take_stop(bookmark, nullptr);
+      continue;
+    }
+    const Moment moment = player.at(at);
+    run_page.pictures.take_stop(bookmark, &moment);
+    if (!bookmark.tables.empty()) run_page.shown.back() = show_tables(bookmark, player.simulation());
   }
 }
 
@@ -223,8 +226,8 @@ RunPage make_run_page(Player& player, RunPageOptions options, const std::functio
   run_page.bookmarks = bookmarks_of(recording.blueprint->scenario);
   run_page.opening = std::clamp(run_page.options.at.value_or(opening_of(recording, run_page.bookmarks)),
                                 run_page.from, run_page.until);
-  take_tables(player, run_page);
   run_page.pictures = RunPageScenes(recording, run_page.flights);
+  take_stops(player, run_page);
   take_looks(player, run_page, progress);
   return run_page;
 }

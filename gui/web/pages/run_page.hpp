@@ -116,8 +116,8 @@ struct RunPage {
   /// The time of which there are messages.
   SimTime messages_from{}, messages_until{};
   std::vector<Flight> flights;
-  /// Positions of those that are drawn large, with their bytes.
-  std::vector<std::pair<std::size_t, std::int64_t>> lorries;
+  /// The positions of the flights of at least kLargeMessage bytes.
+  std::vector<std::size_t> large_flights;
   std::vector<UserText> message_names;
   std::vector<RunPageMark> marks;
   std::vector<RunPageAbsence> absences;

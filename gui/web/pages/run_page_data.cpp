@@ -242,9 +242,8 @@ class Page {
       out_.number(static_cast<std::int64_t>(place->second)).number(flight.name);
       before = sent;
     }
-    out_.close(']').key("lorries").open('[');
-    for (const auto& [flight, bytes] : run_page_.lorries)
-      out_.open('[').number(static_cast<std::int64_t>(flight)).number(bytes).close(']');
+    out_.close(']').key("large").open('[');
+    for (const std::size_t flight : run_page_.large_flights) out_.number(static_cast<std::int64_t>(flight));
     out_.close(']').key("waiting").open('[');
     for (std::size_t i = 0; i < run_page_.flights.size(); ++i)
       if (const Flight& flight = run_page_.flights[i]; flight.waits_from != kForever)

@@ -34,7 +34,7 @@ void write_conditions(const Lesson& lesson, PageJson& out) {
   for (const Lesson::Condition& condition : lesson.conditions) {
     out.open('[').text(condition.name).text(condition.says).open('[');
     for (const auto& [begin, end] : condition.spans) out.time(begin).time(end);
-    out.close(']').close(']');
+    out.close(']').number(condition.is_harm ? 1 : 0).number(condition.has_two_holders ? 1 : 0).close(']');
   }
   out.close(']');
 }
@@ -114,7 +114,13 @@ void write_question(const RunPage& run_page, const Bookmark& bookmark, PageJson&
 void write_result(const Lesson& lesson, PageJson& out) {
   const RunResult& result = lesson.result;
   out.key("result").open('{').key("lead").text(result.lead).key("rest").text(result.rest);
-  out.key("isBad").number(result.is_bad ? 1 : 0).key("hasReason").number(result.has_reason() ? 1 : 0);
+  out.key("others").open('[');
+  for (const UserText& fact : result.others) out.text(fact);
+  out.close(']')
+      .key("isBad")
+      .number(result.is_bad ? 1 : 0)
+      .key("hasReason")
+      .number(result.has_reason() ? 1 : 0);
   out.key("warning").text(warning_line(&lesson));
   out.key("isExpectation").number(result.expectation ? 1 : 0);
   if (lesson.numbers && lesson.numbers->total.not_ok > 0)

@@ -1,5 +1,4 @@
 #include "gui/web/pages/run_page_scene.hpp"
-#include "sim/words/words.hpp"
 
 #include <fmt/format.h>
 
@@ -7,11 +6,12 @@
 #include <cmath>
 #include <string>
 
+#include "gui/web/pages/run_page_data.hpp"
+#include "sim/run/setup/field_text.hpp"
+#include "sim/words/words.hpp"
+
 namespace netsplit::gui {
 namespace {
-
-/// The usual room for the picture on a laptop and on a phone. A page scales the scene that fits better.
-constexpr scenes::Room kWidePage{{900, 500}}, kNarrowPage{{386, 394}};
 
 /// Pages have lengths in tenths of a unit.
 void write_tenths(std::initializer_list<double> lengths, PageJson& out) {
@@ -22,15 +22,22 @@ void write_scene_path(const scenes::Path& path, PageJson& out) {
   for (const Point& p : path) write_tenths({p.x, p.y}, out);
 }
 
+/// The owners of the shapes that no explanation dims. The owner of any other one is its node.
+constexpr std::int32_t kOfAllNodes = -2, kOfCaption = -3;
+
+std::int32_t owner_of(const scenes::Shape& shape, const scenes::Scene& scene) {
+  if (scene.is_caption(shape)) return kOfCaption;
+  return scene.stays_bright(shape) ? kOfAllNodes : static_cast<std::int32_t>(shape.node.value);
+}
+
 /// `opened_by`: the shape shows only while the card of that node is open.
-std::string shape_json(const scenes::Shape& shape, NodeId opened_by = kNobody, bool stays_bright = true) {
-  constexpr std::int32_t kOfAllNodes = -2;
+std::string shape_json(const scenes::Shape& shape, NodeId opened_by = kNobody,
+                       std::int32_t owner = kOfAllNodes) {
   using Kind = scenes::Shape::Kind;
   PageJson out;
   const auto number = [&](auto... values) { (out.number(static_cast<std::int64_t>(values)), ...); };
   out.open('[');
-  number(shape.kind, shape.depth, static_cast<std::int32_t>(opened_by.value),
-         stays_bright ? kOfAllNodes : static_cast<std::int32_t>(shape.node.value), shape.ink);
+  number(shape.kind, shape.depth, static_cast<std::int32_t>(opened_by.value), owner, shape.ink);
   write_tenths({shape.box.x, shape.box.y, shape.box.width, shape.box.height}, out);
   if (shape.kind == Kind::text) {
     number(shape.lettering.is_bold, shape.lettering.align, shape.lettering.is_struck);
@@ -83,9 +90,9 @@ void write_numbers(const Numbers& numbers, PageJson& out) {
 }  // namespace
 
 RunPageScenes::RunPageScenes(const Recording& recording, const std::vector<Flight>& flights) {
-  for (const scenes::Room& room : {kWidePage, kNarrowPage})
+  for (const scenes::Room& room : {scenes::kLaptopPage, scenes::kPhonePage})
     if (auto scene = scenes::Scene::of(recording, room))
-      films_.push_back({std::move(*scene), room == kNarrowPage});
+      films_.push_back({std::move(*scene), room == scenes::kPhonePage});
   for (const Flight& flight : flights)
     if (!films_.empty())
       message_uses_ += fmt::to_string(static_cast<int>(films_.front().scene.cast().use_of(flight)));
@@ -97,6 +104,34 @@ void RunPageScenes::take(SimTime t, const Moment& moment) {
   times_.push_back(t);
   const scenes::Caption caption = films_.front().scene.caption(moment);
   captions_.push_back(texts_.number_of(text_json(caption.says, caption.stressed)));
+  take_holders(t, moment);
+}
+
+void RunPageScenes::take_holders(SimTime t, const Moment& moment) {
+  const scenes::Cast& cast = films_.front().scene.cast();
+  if (cast.duties.size() != 1) return;
+  const NodeSet holders = cast.holders_of(cast.duties.front(), moment);
+  const UserText names =
+      holders.empty() ? UserText{} : cast.shown(both(short_nodes(holders, *cast.blueprint)));
+  std::vector<builder::Track::Bar>& bars = holders_.bars;
+  const bool has_open_bar = !bars.empty() && bars.back().period.end == kForever;
+  if (has_open_bar && bars.back().says == names) return;
+  if (has_open_bar) bars.back().period.end = t;
+  if (!holders.empty()) bars.push_back({{t}, names, holders.size() > 1 ? Paint::harm : Paint::accent});
+  holders_.title = cast.shown(cast.duties.front().word);
+}
+
+void RunPageScenes::take_stop(const Bookmark& stop, const Moment* moment) {
+  for (Film& film : films_) {
+    PageJson out;
+    out.open('[');
+    const scenes::Scene& scene = film.scene;
+    for (const scenes::Shape& line :
+         moment == nullptr ? scenes::Shapes{}
+                           : scene.caption_shapes(scene.caption_at_stop(stop, *moment), *moment))
+      out.open('[').value(shape_json(line)).value(text_json(line.text, line.stressed)).close(']');
+    film.stops.push_back(out.close(']').take());
+  }
 }
 
 void RunPageScenes::take(Film& film, const Moment& moment) {
@@ -108,7 +143,7 @@ void RunPageScenes::take(Film& film, const Moment& moment) {
   const auto add = [&](const scenes::Shapes& shapes, NodeId opened_by) {
     for (const scenes::Shape& shape : shapes) {
       const std::uint32_t number =
-          film.shapes.number_of(shape_json(shape, opened_by, film.scene.stays_bright(shape)));
+          film.shapes.number_of(shape_json(shape, opened_by, owner_of(shape, film.scene)));
       if (number == now.size()) now.emplace_back();
       now[number] = texts_.number_of(text_json(shape.text, shape.stressed));
       if (shape.kind == scenes::Shape::Kind::icon) icons_.insert(shape.icon);
@@ -139,6 +174,8 @@ void RunPageScenes::write(PageJson& out) const {
     film.shapes.write(out.key("shapes"));
     out.key("changes").open('[');
     for (const auto& changes : film.changes) write_numbers(changes, out);
+    out.close(']').key("stops").open('[');
+    for (const std::string& lines : film.stops) out.value(lines);
     out.close(']').key("legend").open('[');
     for (const scenes::LegendEntry& entry : film.scene.legend()) {
       out.open('[').text(entry.words);
@@ -164,6 +201,7 @@ void RunPageScenes::write(PageJson& out) const {
   texts_.write(out.close('}').key("texts"));
   out.key("messageUses").text(message_uses_);
   write_numbers(captions_, out.key("captions"));
+  if (holders_.bars.size() > 1) write_track(holders_, out.key("holders"));
   out.close('}');
 }
 

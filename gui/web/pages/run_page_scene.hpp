@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "gui/model/builder/tracks.hpp"
 #include "gui/model/scene/scene.hpp"
 #include "gui/web/pages/page_json.hpp"
 
@@ -21,6 +22,9 @@ class RunPageScenes {
 
   /// Records the pictures that apply from `t` on. Requires ascending times.
   void take(SimTime t, const Moment& moment);
+  /// Records the captions of the next stop. Requires one call for each stop, in their order. `moment` is null
+  /// for a stop outside of the page's period.
+  void take_stop(const Bookmark& stop, const Moment* moment);
   /// Writes the member that gui/web/assets/run/scene.js reads.
   void write(PageJson& out) const;
 
@@ -35,7 +39,10 @@ class RunPageScenes {
     std::map<scenes::Division, std::uint32_t> stage_numbers{};
     /// By frame.
     std::vector<std::uint32_t> stage_of{};
+    /// By stop: the lines of its caption, as JSON.
+    std::vector<std::string> stops{};
   };
+  void take_holders(SimTime t, const Moment& moment);
   void take(Film& film, const Moment& moment);
 
   std::vector<Film> films_;
@@ -44,6 +51,8 @@ class RunPageScenes {
   std::vector<SimTime> times_;
   /// By frame: a position among the texts.
   std::vector<std::uint32_t> captions_;
+  /// Who has the unique role, if the run has exactly one.
+  builder::Track holders_;
   /// By flight: its MessageUse, as a digit.
   std::string message_uses_;
 };

@@ -155,6 +155,7 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"ownRun",
      {"This run was changed. The questions are about the original. Undo, in Build, restores it.",
       "Esta ejecución tiene cambios. Las preguntas son sobre la original. Para recuperarla, pulse «Deshacer» en «Construir»."}},
+    {"otherResults", {"Further results", "Otros resultados"}},
     {"wholeRun", {"Whole run", "Resultado"}},
     {"outcomeLater", {"Hidden while a question is open.", "Oculto mientras haya preguntas."}},
     {"showOutcome", {"Show the result", "Ver el resultado"}},

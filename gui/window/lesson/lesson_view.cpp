@@ -17,6 +17,7 @@
 #include "gui/model/scene/cast.hpp"
 #include "gui/window/lesson/alternatives_dialog.hpp"
 #include "gui/window/lesson/question_card.hpp"
+#include "gui/window/lesson/result_line.hpp"
 #include "gui/window/lesson/rival_map.hpp"
 #include "gui/window/lesson/stop_tables.hpp"
 #include "gui/window/lesson/time_bar.hpp"
@@ -82,7 +83,10 @@ LessonView::LessonView(Desk& desk)
   auto* timeline = new QHBoxLayout;
   timeline->addWidget(transport_);
   timeline->addWidget(divider_line(Qt::Vertical));
-  timeline->addWidget(bar_, 1);
+  auto* whole_run = new QVBoxLayout;
+  whole_run->addWidget(new ResultLine(desk));
+  whole_run->addWidget(bar_);
+  timeline->addLayout(whole_run, 1);
   auto* stage = new QVBoxLayout;
   stage->addWidget(versus_);
   stage->addLayout(maps, 1);

@@ -1,28 +1,9 @@
-#include <QFontMetricsF>
-
-#include <algorithm>
 #include <array>
-#include <cmath>
-#include <numbers>
 #include <vector>
 
 #include "gui/window/panes/map_painter.hpp"
-#include "sim/base/display.hpp"
-#include "sim/base/text.hpp"
 
 namespace netsplit::gui {
-namespace {
-
-/// "40 MB"
-QString size_words(std::int64_t bytes, Language language) {
-  const auto size = static_cast<double>(bytes);
-  const auto [unit, name] = size >= 1e9   ? std::pair(1e9, " GB")
-                            : size >= 1e6 ? std::pair(1e6, " MB")
-                                          : std::pair(1e3, " kB");
-  return QString::fromStdString(number_text(size / unit, 2, language) + name);
-}
-
-}  // namespace
 
 QPolygonF token_shape(std::uint16_t name, double size) {
   static const std::array<QPolygonF, 4> shapes = {
@@ -62,8 +43,6 @@ void MapPainter::draw_tokens() {
   const double size = (scene_.is_for_class() ? 4 : 5.5) * scale_;
   // Crosses of many messages, drawn in one go.
   std::vector<QLineF> crosses;
-  // Few and large, over the many and small.
-  std::vector<std::pair<MapScene::Spot, std::int64_t>> lorries;
   for (const Token& token : tokens) {
     const Flight& flight = recording->flights[token.flight];
     if (flight.from == flight.to) continue;
@@ -90,15 +69,12 @@ void MapPainter::draw_tokens() {
       }
       continue;
     }
-    const std::int64_t bytes = recording->bytes_of(flight);
-    if (bytes >= kLargeMessage) {
-      lorries.emplace_back(scene_.spot_of(token, flight, lorry_length(bytes)), bytes);
-      continue;
-    }
-    if (scene_.is_dot(flight) && !only_dots) {
+    const bool is_large = recording->bytes_of(flight) >= kLargeMessage;
+    if (is_large || (scene_.is_dot(flight) && !only_dots)) {
+      const double radius = (is_large ? 1.4 : 0.9) * size;
       painter_.setPen(QPen(theme_.colour(Paint::canvas), 1.5));
-      painter_.setBrush(theme_.colour(Paint::accent));
-      painter_.drawEllipse(spot.at, 0.9 * size, 0.9 * size);
+      painter_.setBrush(theme_.colour(is_large ? Paint::wait_fill : Paint::accent));
+      painter_.drawEllipse(spot.at, radius, radius);
       continue;
     }
     const QColor colour = theme_.message(flight.name);
@@ -121,34 +97,6 @@ void MapPainter::draw_tokens() {
   painter_.setPen(QPen(theme_.bad(), 0));
   painter_.drawLines(crosses.data(), static_cast<int>(crosses.size()));
   painter_.setOpacity(1);
-  for (const auto& [spot, bytes] : lorries) draw_lorry(spot, bytes);
-}
-
-double MapPainter::lorry_length(std::int64_t bytes) const {
-  // Ten times as many bytes are half as long again.
-  return (44 + 16 * std::log10(static_cast<double>(bytes) / kLargeMessage)) * scale_;
-}
-
-void MapPainter::draw_lorry(const MapScene::Spot& spot, std::int64_t bytes) {
-  const double length = lorry_length(bytes), high = 20 * scale_;
-  const bool goes_left = std::cos(spot.heading * std::numbers::pi / 180) < 0;
-  painter_.save();
-  painter_.translate(spot.at);
-  painter_.rotate(goes_left ? spot.heading + 180 : spot.heading);
-  const double front = goes_left ? -1 : 1, cabin = 10 * scale_;
-  painter_.setPen(QPen(theme_.text(), 1.4 * scale_));
-  painter_.setBrush(theme_.held());
-  painter_.drawRect(QRectF(front > 0 ? length / 2 : -length / 2 - cabin, -high * 0.25, cabin, high * 0.75));
-  painter_.drawRect(QRectF(-length / 2, -high / 2, length, high));
-  painter_.setBrush(theme_.text());
-  for (const double wheel : {-0.32, 0.32})
-    painter_.drawEllipse(QPointF(wheel * length, high / 2), 3.2 * scale_, 3.2 * scale_);
-  painter_.drawEllipse(QPointF(front * (length + cabin) / 2, high / 2), 3.2 * scale_, 3.2 * scale_);
-  painter_.setPen(Theme::ink_on(theme_.held()));
-  painter_.setFont(theme_.font(theme_.small_text_size(), true));
-  painter_.drawText(QRectF(-length / 2, -high / 2, length, high), Qt::AlignCenter,
-                    size_words(bytes, desk_.language()));
-  painter_.restore();
 }
 
 void MapPainter::draw_arrow(const QPolygonF& route, const QColor& ink, Qt::PenStyle style) {

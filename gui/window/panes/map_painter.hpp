@@ -40,9 +40,6 @@ class MapPainter {
   void draw_arrow(const QPolygonF& route, const QColor& ink, Qt::PenStyle style);
   void draw_reasons();
   void draw_tokens();
-  /// Without its cabin.
-  double lorry_length(std::int64_t bytes) const;
-  void draw_lorry(const MapScene::Spot& spot, std::int64_t bytes);
 
   // map_paint_legend.cpp
   void draw_legend();

@@ -44,6 +44,9 @@ void MapScene::update(const Desk& desk, QSize size) {
   if (is_for_class())
     theme_.zoom = std::clamp(size.height() / (kUsualMapHeight * theme_.scale()), 0.8, zoom_);
   language_ = desk.language();
+  const Bookmark* const stop = is_for_class() && !desk.rival() ? desk.bookmark_here() : nullptr;
+  stop_ =
+      stop != nullptr && moment_ && moment_->time == kStart + stop->at ? std::optional(*stop) : std::nullopt;
   remember_moment(desk);
   update_cards(desk, has_other_room);
   if (!has_moment()) return;

@@ -62,7 +62,8 @@ class MapScene {
   const scenes::Stage& stage() const { return *stage_; }
   /// While the run plays, the mark of a change stays for two seconds.
   scenes::Shapes shapes() const {
-    return cards_->shapes(*moment_, recent_.empty() ? nullptr : recent_.front().get());
+    return cards_->shapes(*moment_, recent_.empty() ? nullptr : recent_.front().get(),
+                          stop_ ? &*stop_ : nullptr);
   }
   /// Empty if the node has no card.
   QRectF card_box(NodeId node) const;
@@ -89,7 +90,7 @@ class MapScene {
     double heading = 0;
   };
   /// Of something that long, in pixels, which stays between the two nodes.
-  Spot spot_of(const Token& token, const Flight& flight, double length = 0) const;
+  Spot spot_of(const Token& token, const Flight& flight) const;
   /// Position among tokens(); -1 if there is none.
   int token_at(QPointF point, const Recording& recording) const;
 
@@ -99,7 +100,7 @@ class MapScene {
 
   // map_scene_tokens.cpp
   void find_tokens(const Desk& desk);
-  Spot spot_between_cards(const Token& token, const Flight& flight, double length) const;
+  Spot spot_between_cards(const Token& token, const Flight& flight) const;
   void find_routes();
   /// The places that a message goes through, of which it takes each link in the same time. Over a topology
   /// the shortest way that is open now; what a cut took went the usual one, up to where it is closed.
@@ -120,6 +121,8 @@ class MapScene {
   const scenes::Stage* stage_ = nullptr;
   /// While the run plays: the moments of the last two seconds, the oldest first.
   std::deque<std::shared_ptr<const Moment>> recent_;
+  /// The stop of a lesson at which the playhead stands.
+  std::optional<Bookmark> stop_;
   std::vector<QPointF> at_;
   std::vector<scenes::LegendEntry> signs_;
   MapLegend legend_;

@@ -74,21 +74,21 @@ const QPolygonF& MapScene::way_of(const Flight& flight, bool is_lost) const {
   return way;
 }
 
-MapScene::Spot MapScene::spot_between_cards(const Token& token, const Flight& flight, double length) const {
+MapScene::Spot MapScene::spot_between_cards(const Token& token, const Flight& flight) const {
   const double scale = stage_->arrangement.scale;
   const scenes::Path route = stage_->message_route(flight.from, flight.to, cards_->cast());
   // It stays clear of both cards.
-  const double edge = std::min(0.5, (8 + length / scale / 2) / std::max(1.0, scenes::length_of(route)));
+  const double edge = std::min(0.5, 8 / std::max(1.0, scenes::length_of(route)));
   double share = edge + token.share * (1 - 2 * edge);
   if (token.is_lost) share = lost_at(flight.drop) == LostAt::target ? 1 - edge : stage_->wall_share(route);
   const QPolygonF behind = in_pixels(scenes::start_of(route, share), scale);
   return {behind.back(), -QLineF(behind[behind.size() - 2], behind.back()).angle()};
 }
 
-MapScene::Spot MapScene::spot_of(const Token& token, const Flight& flight, double length) const {
+MapScene::Spot MapScene::spot_of(const Token& token, const Flight& flight) const {
   // In a topology, the route changes with the faults.
   if (stage_->arrangement.kind != scenes::Arrangement::Kind::topology)
-    return spot_between_cards(token, flight, length);
+    return spot_between_cards(token, flight);
   const QPolygonF& way = way_of(flight, token.is_lost);
   const auto hops = static_cast<double>(way.size() - 1);
   double share = token.share * hops;
@@ -101,7 +101,7 @@ MapScene::Spot MapScene::spot_of(const Token& token, const Flight& flight, doubl
   // From the edge of the one to that of the other: on a node it would hide its name.
   const double edge =
       link.length() > 0
-          ? std::min(0.45, (20 * stage_->arrangement.scale + 7 * theme_.scale() + length / 2) / link.length())
+          ? std::min(0.45, (20 * stage_->arrangement.scale + 7 * theme_.scale()) / link.length())
           : 0;
   const double on_link = std::clamp(share - static_cast<double>(hop), 0.0, 1.0);
   const bool stays = token.is_lost && lost_at(flight.drop) == LostAt::frontier;

@@ -37,6 +37,10 @@ void ShapePainter::paint(const scenes::Shape& shape) {
     case Kind::text: return paint_text(shape);
     case Kind::icon: return draw_icon(painter_, shape.icon, in_pixels(shape.box, scale), pen.color());
     case Kind::curve: return paint_curve(shape);
+    case Kind::dots:
+      for (const QPointF& middle : in_pixels(shape.points, scale))
+        painter_.drawEllipse(middle, shape.radius * scale, shape.radius * scale);
+      return;
     case Kind::path:
       if (shape.fill == Paint::none) return painter_.drawPolyline(in_pixels(shape.points, scale));
       return painter_.drawPolygon(in_pixels(shape.points, scale));

@@ -47,12 +47,6 @@ export function spanText(span) {
   return decimal(span / 3600e6, 0) + " h";
 }
 
-/// "40 MB"
-export function sizeText(bytes) {
-  const [unit, name] = bytes >= 1e9 ? [1e9, " GB"] : bytes >= 1e6 ? [1e6, " MB"] : [1e3, " kB"];
-  return String(Number((bytes / unit).toPrecision(2))).replace(".", language.at ? "," : ".") + name;
-}
-
 /// How many of the sorted times are at or before t.
 export function countUntil(times, t) {
   let low = 0, high = times.length;
@@ -110,8 +104,8 @@ export function takeData(data) {
   happened = run.happened.map(([at, sign, says, because, soFar]) => (
     { at, sign, says, because, soFar: soFar.map(([until, says, because]) => ({ until, says, because })) }));
   happenedTimes = happened.map((h) => h.at);
-  conditions = run.conditions.map(([name, says, spans]) => (
-    { name, says, spans: rows(spans, 2, (f, i) => [f[i], f[i + 1]]) }));
+  conditions = run.conditions.map(([name, says, spans, isHarm, hasTwoHolders]) => (
+    { name, says, isHarm, hasTwoHolders, spans: rows(spans, 2, (f, i) => [f[i], f[i + 1]]) }));
   // Its place tells a stop from all others, also of the same moment, and in other runs of the scenario.
   run.stops.forEach((stop, place) => { stop.place = place; });
   // What the lesson says and asks is of its own run.
@@ -137,8 +131,7 @@ export class Traffic {
       this.messages.push({ from, to, sent, ended: took < 0 ? data.until + 1 : sent + took, fate, kind, atTarget, name, use: data.scenes.messageUses[i / 6] });
       if (took > this.longest && kind !== "open") this.longest = took;
     }
-    // Messages so large that others wait behind them have a size.
-    for (const [i, bytes] of data.lorries) this.messages[i].bytes = bytes;
+    for (const i of data.large) this.messages[i].isLarge = true;
     // A message that has to wait has the time from its sending until then.
     for (let i = 0; i < data.waiting.length; i += 2) this.messages[data.waiting[i]].waitsAfter = data.waiting[i + 1];
     this.sentTimes = this.messages.map((m) => m.sent);

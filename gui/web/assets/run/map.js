@@ -6,9 +6,10 @@ import { badgeSentence, closeBadge, openedNode } from "./badges.js";
 import { countUntil, CUT, nodes, pick, run, traffic } from "./data.js";
 import { showLegends } from "./legends.js";
 import { drawKind, nameKinds, showsKinds } from "./message_kinds.js";
+import { stopHere } from "./question.js";
 import { later } from "./run_page.js";
 import { MESSAGE_ON_LINE, roundedBox, ROUTINE_MESSAGE, routineSwitch, SceneView, spotOnRoute } from "./scene.js";
-import { fontFamily, lorry } from "./symbols.js";
+import { fontFamily } from "./symbols.js";
 import { drawGesture } from "./tools.js";
 import { stepHere } from "./why.js";
 /** @typedef {import("./scene.js").CardBox} CardBox */
@@ -57,10 +58,10 @@ function slowedMessages(view, t, least) {
   for (let i = countUntil(sentTimes, t - least - least / SLOTS); i < messages.length && sentTimes[i] <= t; ++i) {
     const m = messages[i], slot = [m.from, m.to, Math.floor((m.sent * SLOTS) / least)].join();
     if (m.kind !== "ok" || m.ended - m.sent >= least || !view.routeOf(m)) continue;
-    if ((m.bytes || !slots.has(slot)) && t < m.sent + least && !(t > m.ended && isCut(m))) shown.push(i);
+    if ((m.isLarge || !slots.has(slot)) && t < m.sent + least && !(t > m.ended && isCut(m))) shown.push(i);
     slots.add(slot);
   }
-  for (let bit = 1 << 31; shown.length > MOST && bit; bit >>>= 1) shown = shown.filter((i) => messages[i].bytes || !(Math.imul(i, 2654435769) & bit));
+  for (let bit = 1 << 31; shown.length > MOST && bit; bit >>>= 1) shown = shown.filter((i) => messages[i].isLarge || !(Math.imul(i, 2654435769) & bit));
   return new Set(shown.map((i) => messages[i]));
 }
 
@@ -68,8 +69,7 @@ function slowedMessages(view, t, least) {
 export function drawFlying(view, pen, t, fade) {
   // A loss stays for 0.7 s of the viewer's time, and a fast message for 0.4 s.
   const least = Math.min((fade * 4) / 7, 5e6), slowed = slowedMessages(view, t, least);
-  // Over the many small ones that wait behind them.
-  const lorries = [], small = new Set();
+  const small = new Set();
   view.traffic.each(t - fade, t, (m) => {
     const route = view.routeOf(m);
     // As in the window, a counter stands for the messages that wait.
@@ -81,7 +81,7 @@ export function drawFlying(view, pen, t, fade) {
     if (over && m.kind !== "lost") return;
     const goes = willWait ? 0.9 * route.wall : m.kind === "lost" && !m.atTarget ? route.wall : 1;
     const share = over ? goes : goes * ((t - m.sent) / took);
-    const { x, y, angle } = spotOnRoute(route.points, share, m.bytes ? 40 : 6);
+    const { x, y, angle } = spotOnRoute(route.points, share, 6);
     if (over) {
       pen.strokeStyle = colour("--bad");
       pen.lineWidth = 2.5;
@@ -90,19 +90,17 @@ export function drawFlying(view, pen, t, fade) {
       pen.globalAlpha = 1;
       return;
     }
-    pen.strokeStyle = pen.fillStyle = colour("--accent");
+    pen.strokeStyle = pen.fillStyle = colour(m.isLarge ? "--paint-wait-fill" : "--accent");
     pen.lineWidth = 1;
-    if (m.bytes) return lorries.push([x, y, angle, m.bytes]);
     // The legend has the names of the first run only.
-    if (view === scene && showsKinds() && m.use !== MESSAGE_ON_LINE) {
+    if (view === scene && showsKinds() && m.use !== MESSAGE_ON_LINE && !m.isLarge) {
       small.add(m.name);
       return drawKind(pen, m.name, x, y, angle, 5.5);
     }
     pen.beginPath();
-    pen.arc(x, y, showsKinds() ? 4.5 : 3.5, 0, 2 * Math.PI);
+    pen.arc(x, y, (showsKinds() ? 4.5 : 3.5) + (m.isLarge ? 2.5 : 0), 0, 2 * Math.PI);
     pen.fill();
   });
-  for (const place of lorries) lorry(pen, ...place);
   if (view === scene && showsKinds()) nameKinds(small);
 }
 
@@ -126,7 +124,7 @@ export function drawStep(view, pen, step) {
     if (!arrives) cross(pen, x, y, 6);
     labels.set(pick(run.messageNames[name]), { ...spots[PIECES / 2], ink: pen.strokeStyle });
   }
-  Object.assign(pen, { font: "600 13px " + fontFamily, textAlign: "center", textBaseline: "middle", lineWidth: 1.5 });
+  Object.assign(pen, { font: "600 14px " + fontFamily, textAlign: "center", textBaseline: "middle", lineWidth: 1.5 });
   for (const [words, { x, y, ink }] of labels) {
     const width = pen.measureText(words).width + 18, left = Math.max(0, Math.min(x - width / 2, view.width - width));
     const pill = roundedBox({ x: left, y: y - 11, width, height: 22 }, 11);
@@ -140,6 +138,7 @@ export function drawMap(t, fade) {
   if (!scene.width) return;
   element("no-messages").hidden = run.messagesFrom <= t && t <= run.messagesUntil;
   mapCanvas.title = openedNode < 0 ? "" : badgeSentence(openedNode, t) || nodes[openedNode].name;
-  drawGesture(scene.draw(t, fade, rivalScene.data ? undefined : stepHere()));
+  const stop = stopHere();
+  drawGesture(scene.draw(t, fade, rivalScene.data ? undefined : stepHere(), stop?.at === Math.floor(t) ? stop.place : undefined));
   if (rivalScene.data) rivalScene.draw(t, fade);
 }

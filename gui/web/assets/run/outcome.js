@@ -39,6 +39,13 @@ export function showOutcome() {
   element("warning").textContent = run.result && !stops.length ? pick(run.result.warning) : "";
   element("warning").hidden = !element("warning").textContent;
   element("show-outcome").hidden = !hides;
+  const others = hides || !run.result ? [] : run.result.others;
+  element("other-results").hidden = !others.length;
+  element("other-results").lastElementChild.replaceChildren(...others.map((/** @type {Both} */ fact) => {
+    const item = made("li");
+    item.append(sentence("", capitalised(pick(fact)) + "."));
+    return item;
+  }));
   element("why").hidden = hides || !isLive() || !run.result?.hasReason;
   element("outcome").replaceChildren(...(hides || !run.result ? [made("span", "dim", text("outcomeLater"))] : resultWords(run.result)));
 }

@@ -11,7 +11,7 @@ import { fontFamily } from "./symbols.js";
 import { isBuilding } from "./tabs.js";
 /** @typedef {import("./why.js").AnswerStep} AnswerStep */
 
-const BOX_SHAPE = 0, TEXT_SHAPE = 1, ICON_SHAPE = 2, CURVE_SHAPE = 4, CARD_DEPTH = 2;
+const BOX_SHAPE = 0, TEXT_SHAPE = 1, ICON_SHAPE = 2, CURVE_SHAPE = 4, DOTS_SHAPE = 5, CARD_DEPTH = 2;
 export const MOST_LEGEND_ENTRIES = 6;
 export const ROUTINE_MESSAGE = "1", MESSAGE_ON_LINE = "3";
 export const routineSwitch = element("routine");
@@ -20,8 +20,8 @@ export const routineSwitch = element("routine");
 /** @typedef {{x: number, y: number, width: number, height: number}} CardBox */
 /** @typedef {{points: Spot[], wall: number}} Route A message that a cut stops ends at the share `wall` of its length. */
 
-/** The owner of a shape that no explanation dims, and the opacity of the dimmed ones. */
-const OF_ALL_NODES = -2, DIMMED = 0.42;
+/** The owners of the shapes that no explanation dims, and the opacity of the dimmed ones. */
+const OF_ALL_NODES = -2, OF_CAPTION = -3, DIMMED = 0.42;
 
 /** One run on one canvas. */
 export class SceneView {
@@ -117,21 +117,24 @@ export class SceneView {
    * @param {number} t
    * @param {number} fade
    * @param {AnswerStep} [step] dims all but its nodes and messages
+   * @param {number} [stop] the place of the stop at `t`, whose caption replaces the usual one
    * @returns {CanvasRenderingContext2D}
    */
-  draw(t, fade, step) {
+  draw(t, fade, step, stop) {
     const pen = penOf(this.canvas, this.width, this.height);
     if (!this.film) return pen;
     this.showFrame(t);
     const bright = new Set(step?.nodes.map((node) => this.film.cardOf[node]));
+    const caption = this.film.stops[stop]?.map((/** @type {any[]} */ [shape, words]) => ({ shape, words }));
+    const shown = caption ? [...this.shown.filter(({ shape }) => shape[3] !== OF_CAPTION), ...caption] : this.shown;
     const paint = (/** @type {(depth: number, openedBy: number) => boolean} */ isMeant) => {
       pen.save();
       pen.translate(this.corner.x, this.corner.y);
       pen.scale(this.scale, this.scale);
-      for (const { shape, words } of this.shown) {
+      for (const { shape, words } of shown) {
         const [, depth, openedBy, owner] = shape;
         if (!isMeant(depth, openedBy)) continue;
-        pen.globalAlpha = !bright.size || owner === OF_ALL_NODES || openedBy >= 0 || bright.has(this.film.cardOf[owner]) ? 1 : DIMMED;
+        pen.globalAlpha = !bright.size || owner <= OF_ALL_NODES || openedBy >= 0 || bright.has(this.film.cardOf[owner]) ? 1 : DIMMED;
         paintShape(pen, shape, this.data.icons, words, t / this.film.end);
       }
       pen.restore();
@@ -218,6 +221,10 @@ function paintShape(pen, [kind, , , , ink, x, y, width, height, ...rest], icons,
   else {
     const path = kind === BOX_SHAPE ? roundedBox(box, radius) : new Path2D();
     let end = 0;
+    for (; kind === DOTS_SHAPE && end < flat.length; end += 2) {
+      path.moveTo(flat[end] + radius, flat[end + 1]);
+      path.arc(flat[end], flat[end + 1], radius, 0, 2 * Math.PI);
+    }
     for (; end < flat.length && (kind !== CURVE_SHAPE || flat[end] <= x + played * width); end += 2) path.lineTo(flat[end], flat[end + 1]);
     const area = new Path2D(path);
     if (kind === CURVE_SHAPE) for (const foot of [flat[end - 2], flat[0]]) area.lineTo(foot, y + height);

@@ -54,9 +54,12 @@ export let barOf = [];
 export const endOf = (/** @type {{end: number}} */ { end }) => (end < 0 ? Infinity : end);
 
 function watchedRows() {
-  const states = conditions.map(({ name, spans }) => ({ name, bars: spans.map(([begin, end]) => ({ begin, end, tone: "wait" })) }));
+  // The row of a unique role is red while two nodes have it.
+  const { holders } = run.scenes;
+  const states = conditions.filter(({ hasTwoHolders }) => !(holders && hasTwoHolders))
+    .map(({ name, spans, isHarm }) => ({ name, bars: spans.map(([begin, end]) => ({ begin, end, tone: isHarm ? "harm" : "wait" })) }));
   // A request stands at the time of its sending, which would show its failure too early.
-  const troubles = [...states, !hidesAhead && run.result?.requests].filter(Boolean).map((track) => ({ ...track, kind: "wrong" }));
+  const troubles = [holders, ...states, !hidesAhead && run.result?.requests].filter(Boolean).map((track) => ({ ...track, kind: "wrong" }));
   return [...faultRowsOfBar(), ...otherStepsOfBar(), ...troubles];
 }
 

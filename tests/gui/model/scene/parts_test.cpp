@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <numeric>
 #include <random>
 #include <regex>
@@ -18,12 +19,8 @@
 namespace scene_test {
 namespace {
 
-std::string input(const std::string& name) {
-  return netsplit::tests::source_dir() + "/tests/data/scenes/" + name + ".json";
-}
-
 TEST_CASE("a queue has a dot for each request and each free slot") {
-  Shown run(input("two-servers"));
+  Shown run(scene_input("two-servers"));
   const auto moment = run.player.at(kStart + 25300ms);
   const auto dots = [&](std::uint32_t node, netsplit::Paint fill) {
     return std::ranges::count_if(run.scene.value().shapes(moment), [&](const Shape& s) {
@@ -39,7 +36,7 @@ TEST_CASE("a queue has a dot for each request and each free slot") {
 }
 
 TEST_CASE("four sites show their whole logs") {
-  Shown run(input("tsae"));
+  Shown run(scene_input("tsae"));
   CHECK(run.count("milk", 5s) == 1);
   CHECK(run.count("milk", 20s) == 4);
   CHECK(run.caption(5s) == "No node has all the entries.");
@@ -47,7 +44,7 @@ TEST_CASE("four sites show their whole logs") {
 }
 
 TEST_CASE("a machine has a row for each node, and a healthy failover has one unique role") {
-  Shown run(input("patroni"));
+  Shown run(scene_input("patroni"));
   CHECK(run.box("db2").x == Approx(run.box("etcd2").x));
   CHECK(run.box("db2").width == Approx(run.box("agent2").width));
   CHECK(run.count("replica", 27s) == 2);
@@ -59,7 +56,7 @@ TEST_CASE("a machine has a row for each node, and a healthy failover has one uni
 }
 
 TEST_CASE("the tray holds the accounts of a crashed node until they start again") {
-  Shown run(input("bank-crash"));
+  Shown run(scene_input("bank-crash"));
   CHECK(run.count("On no node: 2 accounts", 39s) == 0);
   CHECK(run.count("stable-after", 50s) == 2);
   CHECK(run.caption(60s) == "Accounts 3 and 5 live nowhere, and 112 messages wait.");
@@ -150,7 +147,16 @@ std::string drawn_system(std::size_t kind, std::mt19937& random) {
       fmt::format(
           R"("n": {{"count": {}, "stack": ["phi-accrual", "membership", "split-brain", "replicated-data", "singleton", "sharding", "journal", "bank"]}}, "db": {{"stack": ["journal-store"]}},
         "app": {{"stack": [{{"bank-client": {{"begin": "6s"}}}}]}})",
-          count)};
+          count),
+      fmt::format(
+          R"("n": {{"count": {}, "stack": [{{"swim": {{"suspicion": true, "suspicion-timeout": "6s"}}}}]}})",
+          count + 1),
+      fmt::format(
+          R"("n": {{"count": {}, "stack": ["heartbeat", "primary-backup"]}}, "app": {{"near": "n1", "stack": ["register-client"]}})",
+          count),
+      fmt::format(
+          R"("n": {{"count": {}, "stack": ["quorum-store"]}}, "app": {{"near": "n1", "stack": ["register-client"]}})",
+          count + 1)};
   const char* const fault = random() % 2 == 0 ? R"("crash": "n2")" : R"("split": "n1 | rest")";
   return fmt::format(
       R"({{"length": "24s", "nodes": {{{}}}, "network": {{"delay": "5ms"}}, "timeline": [{}{{"at": "12s", {}, "for": "10s"}}]}})",
@@ -213,21 +219,55 @@ std::size_t compare_figures(const std::string& caption, const netsplit::Simulati
     return failed;
   });
   const std::uint32_t members = run.blueprint().scenario.groups.front().count;
-  expect(R"(votes? of (\d+))", [&] { return members; });
+  expect(R"(of the (\d+) that it needs\.)", [&] { return members / 2 + 1; });
   expect(R"(separates n1 from (\d+) nodes)",
          [&] { return !queues.empty() ? run.blueprint().scenario.node_count() - 1 : members - 1; });
-  expect(R"(n1 has no leader: (\d+) vote)", [] { return 1; });
+  expect(R"(^(\d+) requests? \w+ succeeded)", [&] {
+    std::int64_t succeeded = 0;
+    run.judge().measured().operations().for_each(
+        [&](const netsplit::Operation& o) { succeeded += o.acknowledged() ? 1 : 0; });
+    return succeeded;
+  });
   return compared;
 }
 
-TEST_CASE("generated systems have no overlap, no clipped text, and captions with the figures of the run",
-          "[slow]") {
+/// Holds the caption of each moment with a mark against that mark. Returns how many it has compared.
+std::size_t compare_with_marks(Shown& run) {
+  // By the name of a mark: the captions that it contradicts. @ stands for the node that has made it.
+  const std::map<std::string, std::string> denials{
+      {"suspect", R"(no node has noticed|members see each other|but [^.]*\b@\b[^.]* not noticed)"},
+      {"promote", "[Tt]here is no primary"},
+      {"elected", "[Tt]here is no leader|@ asks for votes"},
+      {"discard", "^(?!.* drops )"},
+      {"falls-short", "^(?!.* no quorum)"}};
+  constexpr std::size_t kMostOfOneMark = 3;
+  const netsplit::gui::Recording& recording = run.player.recording();
+  std::map<std::string, std::size_t> seen;
   std::size_t compared = 0;
-  for (std::uint32_t seed = 0; seed < 40; ++seed) {
+  for (const netsplit::gui::Entry& entry : recording.entries) {
+    const netsplit::Record& mark = entry.record;
+    if (mark.kind != netsplit::RecordKind::mark) continue;
+    const std::string& name = recording.blueprint->protocols[mark.layer.index()]->marks[mark.index].name;
+    if (!denials.contains(name) || ++seen[name] > kMostOfOneMark) continue;
+    const std::string denial =
+        std::regex_replace(denials.at(name), std::regex("@"), recording.blueprint->node_name(mark.node));
+    const std::string caption = run.scene.value().caption(run.player.after(entry.event)).says.en;
+    CAPTURE(name, denial, caption, mark.time.time_since_epoch().count());
+    CHECK_FALSE(std::regex_search(caption, std::regex(denial)));
+    ++compared;
+  }
+  return compared;
+}
+
+TEST_CASE("generated systems have no overlap, no clipped text, and captions that agree with the run",
+          "[slow]") {
+  std::size_t compared = 0, marks = 0;
+  for (std::uint32_t seed = 0; seed < 64; ++seed) {
     std::mt19937 random(seed);
-    const std::string text = drawn_system(seed % 5, random);
+    const std::string text = drawn_system(seed % 8, random);
     CAPTURE(seed, text);
-    Shown run(text, seed % 4 == 3 ? kPhone : kWindow);
+    Shown run(text, seed % 5 == 3 ? kPhone : kWindow);
+    marks += compare_with_marks(run);
     for (const Duration time : {5s, 13s, 17s, 21s}) {
       const auto moment = run.player.at(kStart + time);
       const std::string caption = run.scene.value().caption(moment).says.en;
@@ -238,6 +278,7 @@ TEST_CASE("generated systems have no overlap, no clipped text, and captions with
     }
   }
   CHECK(compared > 40);
+  CHECK(marks > 40);
 }
 
 }  // namespace

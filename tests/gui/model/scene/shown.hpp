@@ -28,6 +28,10 @@ using Strings = std::vector<std::string>;
 /// The scene's part of a window of 1366x768, and of a phone.
 inline constexpr Room kWindow{{1010, 520}}, kPhone{{386, 394}};
 
+inline std::string scene_input(const std::string& name) {
+  return netsplit::tests::source_dir() + "/tests/data/scenes/" + name + ".json";
+}
+
 /// `source` is the text of a scenario, or its path.
 inline std::shared_ptr<const netsplit::Blueprint> blueprint_from(const std::string& source) {
   if (source.front() == '{') return netsplit::test::simulation_from(source).shared_blueprint();
