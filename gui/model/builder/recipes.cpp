@@ -10,7 +10,7 @@ namespace {
 constexpr WebPart kWebParts[] = {
     {"users",
      {"Add users", "Añadir usuarios"},
-     R"({"stack": [{"load": {"targets": "users", "rate": "20/s", "patience": "1s"}}]})",
+     R"({"stack": [{"load": {"targets": "{}", "rate": "20/s", "patience": "1s"}}]})",
      "load",
      "targets"},
     {"balancer",

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 #include <limits>
 #include <utility>
 
@@ -14,6 +15,8 @@
 
 namespace netsplit::gui::builder {
 namespace {
+
+constexpr std::string_view kNoNodes = "{}";
 
 /// A value that the reader accepts for a required field, so that its form can appear.
 Json starting_value(const FieldInfo& field, const std::vector<std::string>& nodes) {
@@ -40,14 +43,42 @@ Json starting_value(const FieldInfo& field, const std::vector<std::string>& node
   }
 }
 
+/// The nodes to which a new layer of `tier` sends. Prefers a balancer that serves the field's port, then
+/// another such group, then any node outside the tier. Without one, a set of nodes is empty.
+Json starting_target(const FieldInfo& field, const Tier& tier, const Scenario& scenario) {
+  const auto fitness = [&](const Group& group) {
+    int most = 0;
+    for (const StackEntry& entry : group.stack)
+      if (has_name(entry.protocol->serves, field.port))
+        most = std::max(most, entry.protocol->appearance.role == NodeRole::balancer ? 2 : 1);
+    return most;
+  };
+  const Group* best = nullptr;
+  for (const Group& group : scenario.groups)
+    if (std::ranges::count(tier.groups, group.name) == 0 &&
+        (best == nullptr || fitness(group) > fitness(*best)))
+      best = &group;
+  const bool is_set = field.type == FieldType::nodes;
+  if (best == nullptr) return is_set ? std::string(kNoNodes) : scenario.node_names.front();
+  return is_set && fitness(*best) > 0 ? best->name : scenario.node_names[best->first.index()];
+}
+
+/// `value_of` returns the starting value of a field, or null.
 Json with_required_fields(const std::string& word, const std::vector<FieldInfo>& fields,
-                          const std::vector<std::string>& nodes) {
+                          const std::function<Json(const FieldInfo&)>& value_of) {
   Json values = Json::object();
   for (const FieldInfo& field : fields)
-    if (Json value = field.required ? starting_value(field, nodes) : Json(); !value.is_null())
+    if (Json value = field.required ? value_of(field) : Json(); !value.is_null())
       values.add(field.name, std::move(value));
   if (values.members().empty()) return word;
   return Json::object().add(word, std::move(values));
+}
+
+Json new_layer(const ProtocolInfo& protocol, const Tier& tier, const Scenario& scenario) {
+  return with_required_fields(protocol.name, protocol.parameters, [&](const FieldInfo& field) {
+    return field.node_use == NodeUse::target ? starting_target(field, tier, scenario)
+                                             : starting_value(field, scenario.node_names);
+  });
 }
 
 void push_with_providers(Registry::Protocols& stack, const std::shared_ptr<const ProtocolInfo>& protocol,
@@ -142,7 +173,7 @@ void add_layer(Json& tree, const Blueprint& before, const Tier& tier, const std:
   push_with_providers(all, registry.find(protocol), registry);
   Json stack = written_stack(tree, tier);
   for (std::size_t i = tier.stack.size(); i < all.size(); ++i)
-    stack.push(with_required_fields(all[i]->name, all[i]->parameters, before.scenario.node_names));
+    stack.push(new_layer(*all[i], tier, before.scenario));
   Json best = stack;
   std::size_t fewest = std::numeric_limits<std::size_t>::max();
   for (auto below = std::ssize(tier.stack); below >= 0; --below) {
@@ -184,9 +215,7 @@ void replace_layer(Json& tree, const Blueprint& before, const Layer& layer, cons
   const auto entry = stack.items().begin() + static_cast<std::ptrdiff_t>(layer.position);
   if (protocol.empty()) stack.items().erase(entry);
   else
-    *entry =
-        with_required_fields(protocol, registry_with(before.scenario.programs).find(protocol)->parameters,
-                             before.scenario.node_names);
+    *entry = new_layer(*registry_with(before.scenario.programs).find(protocol), layer.tier, before.scenario);
   put_stack(tree, layer.tier, stack);
   drop_broken(tree, before);
 }
@@ -224,10 +253,10 @@ std::optional<Parameter> main_choice(const Json& tree, const Scenario& scenario)
 void choose(Json& tree, const Blueprint& before, const Parameter& parameter, const std::string& alternative) {
   const auto& choices = parameter.info().choices;
   const auto choice = std::ranges::find(choices, alternative, &ChoiceInfo::name);
-  const Json value = choice == choices.end()
-                         ? typed_value(alternative)
-                         : with_required_fields(alternative, choice->fields,
-                                                names_of(parameter.layer.tier.nodes, before.scenario));
+  const std::vector<std::string> nodes = names_of(parameter.layer.tier.nodes, before.scenario);
+  const auto value_of = [&](const FieldInfo& field) { return starting_value(field, nodes); };
+  const Json value = choice == choices.end() ? typed_value(alternative)
+                                             : with_required_fields(alternative, choice->fields, value_of);
   for (const Path& path : parameter.paths())
     if (word_in(value_at(tree, path)) != alternative) put_value(tree, path, value);
   for (const Need& need : services_for(parameter)) {

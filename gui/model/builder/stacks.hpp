@@ -36,7 +36,7 @@ void add_command(Json& tree, const Blueprint& before, const NodeSet& nodes, cons
                  SimTime at);
 
 /// Adds a protocol with providers of the services that it needs. They get the highest place with the fewest
-/// mistakes. Requires a known name.
+/// mistakes. A client gets targets outside the tier. Requires a known name.
 void add_layer(Json& tree, const Blueprint& before, const Tier& tier, const std::string& protocol);
 /// An empty name removes the layer.
 void replace_layer(Json& tree, const Blueprint& before, const Layer& layer, const std::string& protocol);

@@ -14,6 +14,7 @@
 #include "gui/model/catalogue/studies.hpp"
 #include "gui/model/edit/declared_params.hpp"
 #include "gui/model/playback/player.hpp"
+#include "sim/run/simulation.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
@@ -104,6 +105,44 @@ TEST_CASE("every protocol can be added, and accepts the defaults that its form s
           if (!field.usual.empty()) field.write(tree, field.usual);
     });
     CHECK(name + (built.draft.blueprint(problems) ? "" : problems.to_text(Language::english)) == name);
+  }
+}
+
+TEST_CASE("a new load never targets its own nodes") {
+  const auto last_targets = [](const Built& built) {
+    REQUIRE(built.blueprint() != nullptr);
+    return field_text(built.draft.tree().find("nodes")->members().back().value.at("/stack/0/load/targets"));
+  };
+  Built web(recipes()[1]), empty(starting_points().back()), users(starting_points().back());
+  for (Built* built : {&web, &empty})
+    built->draft.edit([&](Json& tree) { add_tier(tree, *built->blueprint(), "load"); });
+  CHECK(last_targets(web) == "lb");
+  CHECK(last_targets(empty) == "{}");
+  const auto before = users.blueprint();
+  users.draft.edit(
+      [&](Json& tree) { add_web_part(tree, before->scenario, missing_web_parts(before->scenario).front()); });
+  CHECK(last_targets(users) == "{}");
+
+  for (const Recipe& recipe : recipes()) {
+    const Built built(recipe);
+    for (const Tier& tier : tiers_of(built.draft.tree(), built.blueprint()->scenario)) {
+      Json tree = built.draft.tree();
+      add_layer(tree, *built.blueprint(), tier, "load");
+      std::vector<std::string> own = names_of(tier.nodes, built.blueprint()->scenario);
+      own.insert(own.end(), tier.groups.begin(), tier.groups.end());
+      INFO(recipe.name << " " << tier.name);
+      for (const Json& layer : value_at(tree, {"nodes", tier.groups.front(), "stack"})->items())
+        CHECK(std::ranges::count(own, field_text(layer.at("/load/targets"))) == 0);
+    }
+  }
+}
+
+TEST_CASE("a client that is the first group of a system runs without targets") {
+  for (const char* name : {"load", "actor-client", "order-client", "visitors"}) {
+    Built built(starting_points().back());
+    built.draft.edit([&](Json& tree) { add_tier(tree, *built.blueprint(), name); });
+    INFO(to_json_text(built.draft.tree()));
+    CHECK_NOTHROW(Simulation(built.blueprint()).run());
   }
 }
 
