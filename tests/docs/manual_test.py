@@ -66,6 +66,10 @@ class Manual(unittest.TestCase):
         self.assertIn("es/practicas.html", self.search("practicas")[:3])
         self.assertEqual(self.search("zzzq:^~"), [])
 
+    def test_the_first_page_has_the_logo_and_no_command_that_builds_it(self):
+        self.assertIn('class="logo"', self.pages[self.site / "index.html"])
+        self.assertNotIn("--manual", self.pages[self.site / "index.html"])
+
     def test_another_folder_is_not_emptied(self):
         self.assertNotEqual(subprocess.run([BUILD, self.home], capture_output=True).returncode, 0)
         self.assertTrue(self.site.exists())

@@ -6,7 +6,6 @@
 #include <fstream>
 #include <iterator>
 
-#include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/trace/output_file.hpp"
@@ -18,6 +17,21 @@ namespace fs = std::filesystem;
 
 constexpr Text kUnreadable{"this file cannot be read", "no se puede leer este archivo"};
 constexpr Text kFolderNotMade{"this folder cannot be created: {}", "no se puede crear esta carpeta: {}"};
+
+std::string with_link_in_header(std::string page, const std::string& link) {
+  const std::size_t end = page.find("</header>");
+  if (end != std::string::npos) page.insert(end, link);
+  return page;
+}
+
+/// The link from a page of the manual to the start page of the site in `folder`.
+std::string application_link(const fs::path& page, const fs::path& folder) {
+  const bool is_spanish = page.parent_path() == folder / "manual" / "es";
+  return fmt::format(R"(<a id="application" href="{}{}">{}</a>)",
+                     (folder / kStartFile).lexically_relative(page.parent_path()).generic_string(),
+                     is_spanish ? "#lang=es" : "",
+                     is_spanish ? "Abrir la aplicación" : "Open the application");
+}
 
 }  // namespace
 
@@ -64,17 +78,18 @@ void add_manual(const fs::path& manual, const fs::path& folder, bool has_labs) {
     if (entry.is_directory()) continue;
     const fs::path copy = folder / "manual" / fs::relative(entry.path(), manual);
     make_folder(copy.parent_path());
-    write_file(copy.string(), read_whole(entry.path().string()));
+    const std::string text = read_whole(entry.path().string());
+    write_file(copy.string(), copy.extension() == ".html"
+                                  ? with_link_in_header(text, application_link(copy, folder))
+                                  : text);
   }
   std::vector<fs::path> pages{kStartFile, "scenarios.html", "run.html", "course/index.html"};
   if (has_labs) pages.emplace_back("labs.html");
   for (const fs::path& name : pages) {
-    std::string page = read_whole((folder / name).string());
-    const std::size_t end = page.find("</header>");
-    INVARIANT(end != std::string::npos, "each main page has a header");
-    page.insert(end, fmt::format(R"(<a id="manual" href="{}manual/index.html" target="_blank">Manual</a>)",
-                                 name.has_parent_path() ? "../" : ""));
-    write_file((folder / name).string(), page);
+    const std::string link =
+        fmt::format(R"(<a id="manual" href="{}manual/index.html" target="_blank">Manual</a>)",
+                    name.has_parent_path() ? "../" : "");
+    write_file((folder / name).string(), with_link_in_header(read_whole((folder / name).string()), link));
   }
 }
 

@@ -20,7 +20,7 @@ gui::NamedTexts pyodide_files();
 /// Returns the site that docs/site/build.py has written.
 std::filesystem::path built_manual();
 
-/// Copies the manual into a written application, and links it in the headers of the main pages.
+/// Copies the manual into a written application, and links each of the two in the headers of the other.
 void add_manual(const std::filesystem::path& manual, const std::filesystem::path& folder, bool has_labs);
 
 }  // namespace netsplit::cli

@@ -160,6 +160,10 @@ async function main() {
     const page = path.join(there, "site", name), [, manual] = /id="manual" href="(.*?)"/.exec(fs.readFileSync(page, "utf8"));
     assert.ok(fs.existsSync(path.join(page, "..", manual)), name);
   }
+  for (const name of ["index.html", "search.html", "sim/protocols/raft/index.html"]) {
+    const page = path.join(there, "site/manual", name), [, back] = /id="application" href="(.*?)"/.exec(fs.readFileSync(page, "utf8"));
+    assert.equal(path.join(page, "..", back), path.join(there, "site/index.html"));
+  }
   await Promise.all([server, other].map((one) => once(one.listen(0, "127.0.0.1"), "listening")));
   assert.match(await dropSheetOnDisk(), /^week-1: Ana Ruiz #assignment=open&lang=e.$/);
   const dropped = (file) => [path.basename(file), fs.readFileSync(file, "base64")];
