@@ -6,9 +6,9 @@ import { language } from "../shared/language.js";
 import { packedForLink, shareLink } from "../shared/links.js";
 import { valueInLink } from "../shared/unpacking.js";
 import { building } from "./build.js";
-import { run, text } from "./data.js";
+import { faults, run, text } from "./data.js";
 import { change, complain, inTurn, live, runAgain } from "./live.js";
-import { chooseSpeed, halt, play, showAll, state, takeRun } from "./run_page.js";
+import { chooseSpeed, halt, play, showAll, state, still, takeRun } from "./run_page.js";
 import { untouched } from "./setup.js";
 import { ask, engine } from "./simulator.js";
 import { editFile } from "./source.js";
@@ -49,6 +49,15 @@ export function showOpened(at) {
   halt(at);
 }
 
+/** A card of the start page shows its run at once, so the scenario's questions do not stop it. */
+function playFromFirstFault() {
+  // Unit: microseconds of the viewer's time.
+  const LEAD = 2e6;
+  halt(faults.length ? Math.min(...faults.map(({ begin }) => begin)) - LEAD * state.speed : run.from);
+  if (!still.matches) play(true, { passesStops: true });
+  return keepInAddress();
+}
+
 /**
  * In the application, the address names the scenario that replaces the page's own.
  * @param {URLSearchParams} asked
@@ -74,6 +83,7 @@ async function openScenario(asked) {
   showOpened(asked.has("t") ? Number(asked.get("t")) * 1e6 || 0 : found.at || 0);
   if (asked.has("build")) showTab("build");
   else if (found.at && !asked.has("t")) play(true);
+  else if (asked.has("play") && !asked.has("t")) await playFromFirstFault();
 }
 
 /// The run that the page's address has, if it has one.

@@ -29,9 +29,9 @@ import { askWhyLine, closeWhy, goToStep, showWhy, why } from "./why.js";
 
 const speeds = [0.001, 0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10, 30, 60, 300, 3600];
 /// nth: of several stops at one moment, how many are behind the one that is shown.
-export const state = { t: 0, nth: 0, playing: false, speed: 1, last: 0, waits: false, hops: 0 };
+export const state = { t: 0, nth: 0, playing: false, passesStops: false, speed: 1, last: 0, waits: false, hops: 0 };
 /// Who wants no motion sees the run from happening to happening, each for as long as it takes to read.
-const still = matchMedia("(prefers-reduced-motion: reduce)");
+export const still = matchMedia("(prefers-reduced-motion: reduce)");
 const READING_TIME = 2500;
 
 function moveTo(t, nth = t === state.t ? state.nth : 0) {
@@ -78,7 +78,7 @@ export function later() {
 
 /// Plays as far as that, or to the stop before it.
 function reach(t) {
-  const stop = why.subject ? undefined : stops[stopsReached()];
+  const stop = why.subject || state.passesStops ? undefined : stops[stopsReached()];
   if (t < (stop ? stop.at : run.until)) return moveTo(t);
   if (!stop) return halt(run.until);
   haltAt(stop);
@@ -136,9 +136,9 @@ function followButtons() {
   if (element("next-stop").textContent !== words) element("next-stop").textContent = words;
 }
 
-export function play(on) {
+export function play(on, { passesStops = on && state.passesStops } = {}) {
   if (on && state.t >= run.until && !stops[stopsReached()]) moveTo(run.from);
-  state.playing = on;
+  Object.assign(state, { playing: on, passesStops });
   state.last = performance.now();
   clearInterval(state.hops);
   if (on && still.matches) state.hops = setInterval(hop, READING_TIME);

@@ -10,7 +10,7 @@ const unseenPartsSource = fs.readFileSync(path.join(home, "tests/support/unseen_
 const call = (...words) => spawnSync(program, words, { encoding: "utf8" });
 
 /** Runs in the browser. It uses the unchanged pages in a frame, and returns what they show. */
-async function drive({ cases, link, fingerprint, scenario, programs, otherOrigin }) {
+async function drive({ cases, link, fingerprint, scenario, programs, additions, otherOrigin }) {
   const until = async (found) => {
     while (!found()) await new Promise((woken) => setTimeout(woken, 100));
   };
@@ -43,6 +43,20 @@ async function drive({ cases, link, fingerprint, scenario, programs, otherOrigin
     drop([scenario]);
     await until(() => view.location.hash.includes("&do=") || !by("complaint").hidden);
     return view.location.href;
+  }
+  if (additions) {
+    await open("index.html#lang=en");
+    const card = view.document.querySelector("#cards a[href*=leader-dies]").href, shown = [];
+    for (const address of [card, ...additions.map((addition) => card.replace("&play", addition))]) {
+      await open(address);
+      await until(() => view.document.body.dataset.opened && !view.document.body.classList.contains("opening"));
+      const seconds = () => by("playhead").value / 1e6, isPlaying = () => by("play").className === "icon-pause";
+      await new Promise((woken) => view.requestAnimationFrame(woken));
+      const began = seconds();
+      await until(() => !isPlaying() || seconds() > 10.1);
+      shown.push({ began, isPlaying: isPlaying() });
+    }
+    return shown;
   }
   if (programs) {
     const shown = [];
@@ -198,6 +212,11 @@ async function main() {
   const fingerprintOf = (...words) => call("run", ...words).stdout.match(/fingerprint ([0-9a-f ]{19})/)[1];
   const native = fingerprintOf(cell.get("open"), "--seed", cell.get("seed"), ...cell.getAll("set").flatMap((set) => ["--set", set]));
   assert.match(await inNewProfile({ link: seen.five.cell }), new RegExp(native.replaceAll(" ", " ?")));
+
+  // The leader crashes at 10 s, after a question at 9 s.
+  const [fromCard, ...fromLinks] = await inNewProfile({ additions: ["", "&play&t=4"] });
+  assert(fromCard.isPlaying && fromCard.began > 8 && fromCard.began < 10, JSON.stringify(fromCard));
+  assert.deepEqual(fromLinks, [{ began: 0, isPlaying: false }, { began: 4, isPlaying: false }]);
 
   // A reload loses no change while a link opens.
   const opened = await inNewProfile({ link: "run.html#open=arena/3-2&do=" + zlib.deflateRawSync('{"seed": "9"}').toString("base64url"),
