@@ -76,8 +76,8 @@ set(live_page FOLDER gui/web/browser BUILDS netsplit_page
 declare_test(web.firefox web NEEDS firefox-esr ${live_page} firefox)
 set(app FOLDER gui/web/browser BUILDS netsplit netsplit_page
     COMMAND node "${tests}/gui/web/browser/app.js" $<TARGET_FILE:netsplit>)
-declare_test(web.app web NEEDS chromium npm mkdocs ${app} chromium)
-declare_test(web.app.firefox web NEEDS firefox-esr npm mkdocs ${app} firefox)
+declare_test(web.app web NEEDS chromium npm libjs-codemirror mkdocs ${app} chromium)
+declare_test(web.app.firefox web NEEDS firefox-esr npm libjs-codemirror mkdocs ${app} firefox)
 declare_test(web.webkit web NEEDS webkit2gtk-driver xvfb xauth ${live_page} webkit)
 set(web_tests web.golden web.firefox web.webkit web.app web.app.firefox)
 if(Catch2_FOUND)

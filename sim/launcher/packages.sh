@@ -47,6 +47,7 @@ have() {  # Is what the package brings there? Asked of the machine, which need n
     emscripten) command -v em++ ;;
     npm) command -v npm ;;
     node-js-yaml) [[ -f /usr/share/nodejs/js-yaml/dist/js-yaml.min.js ]] ;;
+    libjs-codemirror) [[ -f /usr/share/javascript/codemirror/lib/codemirror.js ]] ;;
     node-typescript) command -v tsc ;;
     etcd-server) command -v etcd ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/postgres" ;;

@@ -114,7 +114,7 @@ embed_script(app_script
 # The page on which students solve labs.
 embed_text(labs_markup labs/labs.html)
 embed_text(labs_style labs/labs.css)
-embed_script(labs_script shared/elements shared/site_texts shared/files shared/engine_script shared/editor labs/labs)
+embed_script(labs_script shared/elements shared/site_texts shared/files shared/engine_script shared/editor labs/code_editor labs/labs)
 
 set(embedded_pages "${PROJECT_BINARY_DIR}/generated/page_parts.cpp")
 file(CONFIGURE OUTPUT "${embedded_pages}" @ONLY CONTENT [[

@@ -29,6 +29,9 @@ namespace fs = std::filesystem;
 constexpr Text kNoEngine{
     "there is no netsplit-engine.js here: pages play the recorded run but cannot change it",
     "aquí no hay netsplit-engine.js: las páginas reproducen la ejecución grabada y no pueden cambiarla"};
+constexpr Text kNoEditor{
+    "CodeMirror 5 was not found, so the labs' editor has no colours. Install libjs-codemirror, or set NETSPLIT_CODEMIRROR to the folder of its npm package",
+    "no se ha encontrado CodeMirror 5, así que el editor de las prácticas no tendrá colores. Instale libjs-codemirror o ponga la carpeta de su paquete de npm en NETSPLIT_CODEMIRROR"};
 constexpr Text kNotAFolder{"several scenarios need a folder, and this is a file",
                            "varios escenarios necesitan una carpeta, y esto es un archivo"};
 constexpr Text kAnotherStart{"this start page does not belong to netsplit",
@@ -302,7 +305,11 @@ int write_app(const Arguments& arguments, const Terminal& terminal) {
   const bool has_labs = arguments.has("--python");
   const fs::path manual = arguments.has("--manual") ? built_manual() : fs::path();
   gui::NamedTexts files = has_labs ? pyodide_files() : gui::NamedTexts{};
-  if (has_labs) files.merge(gui::lab_files(course, terminal.language));
+  if (has_labs) {
+    const auto editor = code_editor();
+    if (!editor) complain(terminal, kNoEditor.in(terminal.language));
+    files.merge(gui::lab_files(course, editor, terminal.language));
+  }
   own_start_page(folder, gui::kAppScriptFile);
   own_start_page(folder / "course", gui::kSyllabusScriptFile);
   make_folder(folder);

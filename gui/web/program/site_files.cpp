@@ -63,6 +63,22 @@ gui::NamedTexts pyodide_files() {
   return files;
 }
 
+std::optional<gui::CodeEditor> code_editor() {
+  const char* const named = std::getenv("NETSPLIT_CODEMIRROR");
+  const fs::path folder = named != nullptr ? named : "/usr/share/javascript/codemirror";
+  const auto read = [&](const char* name) { return read_whole((folder / name).string()); };
+  try {
+    return gui::CodeEditor{.script = read("lib/codemirror.js") + read("mode/python/python.js") +
+                                     read("addon/edit/matchbrackets.js"),
+                           .style = read("lib/codemirror.css"),
+                           .licence = named != nullptr
+                                          ? read("LICENSE")
+                                          : read_whole("/usr/share/doc/libjs-codemirror/copyright")};
+  } catch (const BadInput&) {
+    return {};
+  }
+}
+
 fs::path built_manual() {
   constexpr Text kNoManual{
       "this needs the built manual. In netsplit's sources, run `docs/site/build.py FOLDER`, and set NETSPLIT_MANUAL to that folder",

@@ -2,6 +2,7 @@
 // Reads the files that other tools have built for a site, and copies them. All functions throw BadInput.
 
 #include <filesystem>
+#include <optional>
 #include <string>
 
 #include "gui/web/sites/app_site.hpp"
@@ -16,6 +17,10 @@ void make_folder(const std::filesystem::path& folder);
 
 /// Reads the files that a site needs from Pyodide's npm package.
 gui::NamedTexts pyodide_files();
+
+/// Reads CodeMirror 5 from the folder NETSPLIT_CODEMIRROR, or else from Debian's package. Empty if a file is
+/// missing.
+std::optional<gui::CodeEditor> code_editor();
 
 /// Returns the site that docs/site/build.py has written.
 std::filesystem::path built_manual();

@@ -2,6 +2,7 @@
 // The files of the browser application, apart from the simulator, run.html and the course.
 
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,7 +21,14 @@ NamedTexts app_files(const std::vector<FilledShelf>& shelves, const NamedTexts& 
                      const NamedTexts& example, const course::Course& course, bool has_labs,
                      Language language);
 
-/// The page of the shipped labs and of the course's own, without Pyodide. Throws BadInput.
-NamedTexts lab_files(const course::Course& course, Language language);
+/// The texts of CodeMirror 5 with its mode for Python.
+struct CodeEditor {
+  std::string script, style, licence;
+};
+
+/// The page of the shipped labs and of the course's own, without Pyodide. Without an editor, the page has a
+/// plain text area. Throws BadInput.
+NamedTexts lab_files(const course::Course& course, const std::optional<CodeEditor>& editor,
+                     Language language);
 
 }  // namespace netsplit::gui

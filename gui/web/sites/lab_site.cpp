@@ -17,6 +17,8 @@ namespace netsplit::gui {
 namespace {
 
 constexpr std::pair<std::string_view, Text> kLabTexts[] = {
+    {"lab", {"Lab", "Práctica"}},
+    {"stages", {"Stages", "Fases"}},
     {"run", {"Run the stages", "Ejecutar las fases"}},
     {"stop", {"Stop", "Parar"}},
     {"seed", {"Seed", "Semilla"}},
@@ -48,6 +50,9 @@ constexpr std::pair<std::string_view, Text> kLabTexts[] = {
       "Las prácticas necesitan un servidor web. Ejecute «python3 -m http.server» en la carpeta de este sitio y abra http://localhost:8000."}},
 };
 
+constexpr const char* kEditorTags =
+    R"(<link rel="stylesheet" href="codemirror.css"><script src="codemirror.js"></script>)";
+
 /// Whether `lab` puts the student's program of the lab `lower` below its own. The stacks of the first stage
 /// of `lower` declare the name of that program.
 bool builds_on(const labs::Lab& lab, const labs::Lab& lower) {
@@ -62,7 +67,10 @@ bool builds_on(const labs::Lab& lab, const labs::Lab& lower) {
 
 void write_lab(const labs::Lab& lab, const std::vector<labs::Lab>& shipped, PageJson& out) {
   const std::string skeleton = labs::skeleton_file(lab.name, ".py");
-  out.open('{').key("name").text(lab.name).key("file").text(skeleton).key("task").open('[');
+  out.open('{').key("name").text(lab.name).key("file").text(skeleton).key("title").text(lab.title);
+  out.key("stages").open('[');
+  for (const labs::Stage& stage : lab.stages) out.text(stage.title);
+  out.close(']').key("task").open('[');
   for (const Language language : {Language::english, Language::spanish})
     out.text(fmt::format("<h1>{}</h1>{}{}", html_text(lab.title.in(language)),
                          course::html_of(lab.task.in(language)),
@@ -84,7 +92,8 @@ void write_lab(const labs::Lab& lab, const std::vector<labs::Lab>& shipped, Page
 
 }  // namespace
 
-NamedTexts lab_files(const course::Course& course, Language language) {
+NamedTexts lab_files(const course::Course& course, const std::optional<CodeEditor>& editor,
+                     Language language) {
   PageJson data;
   data.open('{').key("texts").open('{');
   for (const auto& [name, text] : kLabTexts) data.key(name).open('[').text(text.en).text(text.es).close(']');
@@ -99,10 +108,17 @@ NamedTexts lab_files(const course::Course& course, Language language) {
     shipped.push_back(labs::read_lab(labs::shipped_lab(name)));
   for (const std::string& file : course::own_labs(course)) write_lab(labs::read_lab(file), shipped, data);
   for (const labs::Lab& lab : shipped) write_lab(lab, shipped, data);
-  return {{"labs.html", fill_page(labs_markup(), {{"lang", language == Language::spanish ? "es" : "en"},
-                                                  {"data", data.close(']').close('}').take()}})},
-          {"netsplit-labs.js", std::string(labs_script())},
-          {"netsplit-labs.css", std::string(labs_style())}};
+  NamedTexts files{
+      {"labs.html", fill_page(labs_markup(), {{"lang", language == Language::spanish ? "es" : "en"},
+                                              {"editor", editor ? kEditorTags : ""},
+                                              {"data", data.close(']').close('}').take()}})},
+      {"netsplit-labs.js", std::string(labs_script())},
+      {"netsplit-labs.css", std::string(labs_style())}};
+  if (editor)
+    files.insert({{"codemirror.js", editor->script},
+                  {"codemirror.css", editor->style},
+                  {"codemirror-licence.txt", editor->licence}});
+  return files;
 }
 
 }  // namespace netsplit::gui

@@ -1,14 +1,13 @@
 // The page of the labs. Only the button and its key start a program, and no link carries one.
 
-import { numberLines } from "../shared/editor.js";
 import { all, element, made, renew } from "../shared/elements.js";
 import { engineAddress, hasEngine } from "../shared/engine_script.js";
 import { offerFile } from "../shared/files.js";
 import { inLanguage, pick, showSiteTexts, site, takeLanguage, text } from "../shared/site_texts.js";
+import { beginEditor, codeText, openCode, showCode } from "./code_editor.js";
 
 /** Unit: bytes, and milliseconds without news from the worker. */
 const LARGEST_CODE = 200000, LONG_SILENCE = 30000;
-const code = /** @type {HTMLTextAreaElement} */ (element("code"));
 const bench = {
   lab: site.labs[0],
   /** @type {Worker | null} */
@@ -16,18 +15,10 @@ const bench = {
   /** @type {Promise<string> | null} */
   address: null,
   silence: 0,
-  /** After Escape, Tab leaves the editor. */
-  indents: true,
   /** @type {Record<string, string>} by lab, for browsers that store nothing */
   drafts: {},
 };
 const draftKey = (lab = bench.lab.name) => "netsplit lab " + lab;
-
-/** @param {string} source */
-function showCode(source) {
-  if (code.value !== source) code.value = source;
-  numberLines(code);
-}
 
 /** @param {string} source */
 function keepCode(source) {
@@ -59,6 +50,8 @@ function finishLab({ score = "", verdict = [], events = "", allEvents = "", diag
   clearTimeout(bench.silence);
   element("stop").disabled = true;
   element("running").textContent = "";
+  element("stages").querySelector("[aria-current]")?.removeAttribute("aria-current");
+  element("evidence").hidden = !events && !allEvents && !diagram;
   element("verdict").replaceChildren(...[...verdict, score].filter(Boolean).map((line) => made("p", "", line)));
   element("events").textContent = events;
   element("all-events").textContent = allEvents;
@@ -66,12 +59,18 @@ function finishLab({ score = "", verdict = [], events = "", allEvents = "", diag
   Object.assign(element("diagram"), { hidden: !diagram, alt: text("diagram"), src: "data:image/svg+xml," + encodeURIComponent(diagram) });
   // The last event decides.
   element("events").scrollTop = element("events").scrollHeight;
-  element(events ? "events" : "verdict").scrollIntoView({ block: "nearest" });
+  if (verdict.length || score) element("result").scrollIntoView({ block: "nearest" });
 }
 
-/** @param {{phase: string, line: string}} news */
+function listStages() {
+  renew(element("stages"), bench.lab.stages.map((title, n) => made("p", "waiting", `○ ${n + 1} ${pick(title)}`)));
+}
+
+/** @param {{phase: string, line: string}} news The stages run in their order, until one fails. */
 function followLab({ phase, line }) {
-  if (phase !== "running") element("stages").append(made("p", phase, line));
+  const stages = element("stages");
+  if (phase !== "running") stages.querySelector(".waiting").replaceWith(made("p", phase, line));
+  if (!stages.querySelector(".failed")) stages.querySelector(".waiting")?.setAttribute("aria-current", "step");
   element("running").textContent = phase === "running" ? line : "";
   clearTimeout(bench.silence);
   bench.silence = setTimeout(() => (element("running").textContent = text("silent")), LONG_SILENCE);
@@ -92,8 +91,8 @@ function offerRun(run) {
 async function startLab() {
   const address = hasEngine() && (await (bench.address ??= engineAddress()).catch(() => ""));
   finishLab({});
-  element("result").hidden = false;
-  element("stages").replaceChildren();
+  listStages();
+  element("result").scrollIntoView({ block: "nearest" });
   if (!address || location.protocol === "file:") return finishLab({ verdict: [text(address ? "needsServer" : "noPython")] });
   element("stop").disabled = false;
   followLab({ phase: "running", line: text("starting") });
@@ -107,45 +106,47 @@ async function startLab() {
   // A stage can run on the student's program of an earlier lab.
   const below = bench.lab.below.length ? keptCode(bench.lab.below[0]) : "";
   bench.worker.postMessage({ pyodide: new URL("pyodide/", location.href).href, seed: Number(element("seed").value), isSpanish: site.language === 1,
-    files: { ...site.modules, ...bench.lab.files, "program.py": code.value, ...(below ? { "below.py": below } : {}) } });
+    files: { ...site.modules, ...bench.lab.files, "program.py": codeText(), ...(below ? { "below.py": below } : {}) } });
+}
+
+/**
+ * The page runs only Python, so a table of calls in several languages keeps that column.
+ * @param {string} block
+ */
+function inPythonOnly(block) {
+  const width = /^.*\bPython +(?=Elixir\b)/.exec(block)?.[0].length;
+  if (!width) return block;
+  const [, ...rows] = block.split("\n\nJava\n")[0].split("\n");
+  return rows.map((row) => row.slice(0, width).trimEnd()).filter(Boolean).join("\n");
 }
 
 function showLab() {
   const asked = new URLSearchParams(location.hash.slice(1));
   takeLanguage(asked);
   showSiteTexts();
-  element("result").hidden = true;
   finishLab({});
   bench.lab = site.labs.find(({ name }) => name === asked.get("lab")) ?? site.labs[0];
-  renew(element("labs"), site.labs.map(({ name }) =>
-    Object.assign(made("a", "", name), { href: inLanguage("#lab=" + name), ariaCurrent: name === bench.lab.name ? "page" : null })));
+  element("labs").replaceChildren(...site.labs.map(({ name, title }, n) => new Option(`${n + 1}. ${pick(title)}`, name, false, name === bench.lab.name)));
+  element("labs").setAttribute("aria-label", text("lab"));
+  document.title = pick(bench.lab.title) + " · netsplit";
   // netsplit has escaped all text in it.
   element("task").innerHTML = pick(bench.lab.task);
-  showCode(keptCode() ?? pick(bench.lab.skeleton));
-}
-
-/** @param {KeyboardEvent} event */
-function pressInEditor(event) {
-  const line = code.value.slice(0, code.selectionStart).split("\n").at(-1), { indents } = bench;
-  bench.indents = event.key !== "Escape";
-  const isTab = event.key === "Tab" && indents && !event.shiftKey && code.selectionStart === code.selectionEnd;
-  if (event.key !== "Enter" && !isTab) return;
-  event.preventDefault();
-  // Unlike a new value, insertText can be undone.
-  if (event.ctrlKey || event.metaKey) startLab();
-  else document.execCommand("insertText", false, isTab ? "    " : "\n" + line.match(/^ */)[0] + (line.endsWith(":") ? "    " : ""));
+  for (const block of all("#task pre")) Object.assign(block, { textContent: inPythonOnly(block.textContent), tabIndex: 0 });
+  element("task").scrollTop = 0;
+  listStages();
+  openCode(keptCode() ?? pick(bench.lab.skeleton), bench.lab.file);
 }
 
 /** @param {string} source */
 function replaceCode(source) {
-  if (bench.lab.skeleton.includes(code.value) || confirm(text("replace"))) keepCode(source);
+  if (bench.lab.skeleton.includes(codeText()) || confirm(text("replace"))) keepCode(source);
 }
 
 const labPresses = {
   run: startLab,
   stop: () => finishLab({ verdict: [text("stopped")] }),
   open: () => element("file").click(),
-  save: () => offerFile(bench.lab.file, code.value, "text/x-python"),
+  save: () => offerFile(bench.lab.file, codeText(), "text/x-python"),
   reset: () => replaceCode(pick(bench.lab.skeleton)),
 };
 for (const [id, pressed] of Object.entries(labPresses)) element(id).addEventListener("click", pressed);
@@ -156,7 +157,12 @@ element("file").addEventListener("change", async ({ target }) => {
   else if (file) replaceCode(await file.text());
   target.value = "";
 });
-code.addEventListener("input", () => keepCode(code.value));
-code.addEventListener("keydown", pressInEditor);
+element("labs").addEventListener("change", ({ target }) => (location.hash = inLanguage("#lab=" + encodeURIComponent(target.value))));
+element("work").addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
+  if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
+  event.preventDefault();
+  startLab();
+});
+beginEditor(keepCode);
 window.addEventListener("hashchange", showLab);
 showLab();

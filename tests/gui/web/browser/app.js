@@ -65,9 +65,12 @@ async function drive({ cases, link, fingerprint, scenario, programs, additions, 
       Object.assign(by("code"), { value: source }).dispatchEvent(new view.Event("input"));
       if (!runs) continue;
       await open(`labs.html#lab=${lab}&lang=en`);
-      if (!by("result").hidden) throw new Error("a program ran unasked");
+      if (!by("stop").disabled || by("verdict").textContent) throw new Error("a program ran unasked");
+      const stages = () => [...by("stages").children].map((stage) => stage.className);
+      const first = { title: by("labs").selectedOptions[0].text, stages: stages(), task: by("task").textContent,
+        isColoured: Boolean(view.document.querySelector(".CodeMirror .cm-keyword")) };
       by("run").click();
-      await until(() => !by("result").hidden);
+      await until(() => !by("stop").disabled || by("verdict").textContent);
       if (source.startsWith("while")) setTimeout(() => by("stop").click(), 5000);
       await until(() => by("stop").disabled);
       const outcome = () => by("frame").firstChild?.contentDocument.querySelector("body:not(.opening) #outcome")?.textContent;
@@ -76,7 +79,8 @@ async function drive({ cases, link, fingerprint, scenario, programs, additions, 
         by("watch").click();
         await until(outcome);
       }
-      shown.push({ verdict: by("verdict").textContent, events: by("events").textContent, outcome: outcome(),
+      const isInSight = by("verdict").getBoundingClientRect().bottom <= view.innerHeight && view.scrollY === 0;
+      shown.push({ first, stages: stages(), isInSight, verdict: by("verdict").textContent, events: by("events").textContent, outcome: outcome(),
         unseen: outcome() && unseenParts(by("frame").firstChild.contentWindow, view) });
     }
     return shown;
@@ -178,6 +182,7 @@ async function main() {
     const page = path.join(there, "site/manual", name), [, back] = /id="application" href="(.*?)"/.exec(fs.readFileSync(page, "utf8"));
     assert.equal(path.join(page, "..", back), path.join(there, "site/index.html"));
   }
+  assert.match(fs.readFileSync(path.join(there, "site/codemirror-licence.txt"), "utf8"), /Permission is hereby granted/);
   await Promise.all([server, other].map((one) => once(one.listen(0, "127.0.0.1"), "listening")));
   assert.match(await dropSheetOnDisk(), /^week-1: Ana Ruiz #assignment=open&lang=e.$/);
   const dropped = (file) => [path.basename(file), fs.readFileSync(file, "base64")];
@@ -244,13 +249,24 @@ async function main() {
   fs.writeFileSync(path.join(there, "cart.py"), wrong);
   assert.equal(endless.verdict, "Stopped.");
   assert.match(failed.verdict, /Passed 4 of 5/);
+  assert.match(failed.first.title, /A replicated cart/);
+  assert.deepEqual([failed.first.stages, failed.stages], [Array(5).fill("waiting"), [...Array(4).fill("passed"), "failed"]]);
+  assert(failed.first.isColoured && failed.isInSight);
+  assert.match(stacked.first.task, /take_snapshot.*self\.send/s);
+  assert.doesNotMatch(stacked.first.task, /Elixir|Java|takeSnapshot|send_to/);
   assert.match(failed.outcome, /not met/);
   assert.deepEqual([failed.unseen, stacked.unseen], [[], []]);
   assert(failed.events && call("lab", "cart", "--stage", "5", "--program", `python3 ${there}/cart.py`, "-o", there).stdout.includes(failed.events));
   assert.match(refused.verdict, /program.py:4/);
 
+  process.env.NETSPLIT_CODEMIRROR = path.join(there, "missing");
+  const plainSite = call("page", "--app", "--python", path.join(home, "docs/examples/class"), "-o", path.join(there, "site"));
+  assert.match(plainSite.stderr, /editor has no colours/);
+  const [plain] = await inNewProfile({ programs: [{ source: fetching }] });
+  assert.deepEqual([plain.first.isColoured, plain.verdict], [false, refused.verdict]);
+
   assert.deepEqual(foreign, []);
-  assert.deepEqual(asked.filter((line) => !/^GET \/(index.html|run.html|labs.html|pyodide\/.*|netsplit-\w+\.(js|css))$/.test(line)), []);
+  assert.deepEqual(asked.filter((line) => !/^GET \/(index.html|run.html|labs.html|pyodide\/.*|(netsplit-\w+|codemirror)\.(js|css))$/.test(line)), []);
 }
 
 main().then(() => 0, (error) => (console.log(error), 1)).then((code) => {
