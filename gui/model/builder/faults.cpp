@@ -22,6 +22,10 @@ constexpr Text kCutNeedsSides{"a cut needs nodes on both sides", "un corte neces
 constexpr Text kLabelCutOff{"{} cut off", "corte: {}"};
 constexpr Text kLabelZone{"zone {}", "zona {}"};
 
+Duration in_whole_seconds(Duration time) {
+  return time < std::chrono::seconds{1} ? time : time - time % std::chrono::seconds{1};
+}
+
 }  // namespace
 
 std::vector<FaultId> faults_of(const Blueprint& blueprint) {
@@ -32,15 +36,15 @@ std::vector<FaultId> faults_of(const Blueprint& blueprint) {
   return faults;
 }
 
-Period period_at(SimTime playhead, const Blueprint& blueprint) {
-  const Duration length = blueprint.scenario.length;
-  const auto whole = [](Duration time) {
-    return time < std::chrono::seconds{1} ? time : time - time % std::chrono::seconds{1};
-  };
-  const Duration at = playhead - kStart;
-  const SimTime begin = kStart + whole(at < length / 100 || at > length - length / 20 ? length / 6 : at);
-  const SimTime end = begin + whole(std::min(kDrawnFaultLasts, length / 3));
+Period period_from(SimTime begin, const Blueprint& blueprint) {
+  const SimTime end = begin + in_whole_seconds(std::min(kDrawnFaultLasts, blueprint.scenario.length / 3));
   return {begin, end < blueprint.end() ? end : kForever};
+}
+
+Period period_at(SimTime playhead, const Blueprint& blueprint) {
+  const Duration length = blueprint.scenario.length, at = playhead - kStart;
+  return period_from(
+      kStart + in_whole_seconds(at < length / 100 || at > length - length / 20 ? length / 6 : at), blueprint);
 }
 
 Period period_in_place_of(FaultId replaced, SimTime playhead, const Blueprint& blueprint) {
@@ -70,6 +74,13 @@ std::string sides_text(const NodeSet& side, const Blueprint& blueprint) {
       set_difference(nodes_of({NodeRange{NodeId{0}, blueprint.scenario.node_count()}}), side);
   if (side.empty() || rest.empty()) throw BadInput("--cut", say(kCutNeedsSides));
   return target_text(side.size() <= rest.size() ? side : rest, blueprint) + " | rest";
+}
+
+std::string links_text(const NodeSet& nodes, const NodeSet& peers, const Blueprint& blueprint) {
+  const auto end_text = [&](const NodeSet& end) {
+    return end.size() == 1 ? blueprint.node_name(end.front()) : "{" + target_text(end, blueprint) + "}";
+  };
+  return end_text(nodes) + " - " + end_text(peers);
 }
 
 Json fault_step(std::string_view verb, const NodeSet& nodes, Period period, const Blueprint& blueprint) {

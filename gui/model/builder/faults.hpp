@@ -21,8 +21,10 @@ struct Period {
 
 /// The faults that happen in this run.
 std::vector<FaultId> faults_of(const Blueprint& blueprint);
-/// Starts at the playhead's second, and lasts 60 s or a third of the run. Near either end of the run, it
-/// starts after a sixth of the run instead.
+/// Lasts 60 s or a third of the run.
+Period period_from(SimTime begin, const Blueprint& blueprint);
+/// That period from the playhead's second. Near either end of the run, it starts after a sixth of the run
+/// instead.
 Period period_at(SimTime playhead, const Blueprint& blueprint);
 /// The same start, with the length of the fault that the new one replaces, if that has a length of its own.
 Period period_in_place_of(FaultId replaced, SimTime playhead, const Blueprint& blueprint);
@@ -31,6 +33,8 @@ Period period_in_place_of(FaultId replaced, SimTime playhead, const Blueprint& b
 std::string target_text(const NodeSet& nodes, const Blueprint& blueprint);
 /// "zone west | rest": it names the smaller side. Throws BadInput if one side is empty.
 std::string sides_text(const NodeSet& side, const Blueprint& blueprint);
+/// "client - {a, b}": the links between two sets of nodes.
+std::string links_text(const NodeSet& nodes, const NodeSet& peers, const Blueprint& blueprint);
 /// A step of any verb on these nodes, with the other values of the verb's example. "cut" with two nodes cuts
 /// their cable. Throws BadInput. Requires a known verb.
 Json fault_step(std::string_view verb, const NodeSet& nodes, Period period, const Blueprint& blueprint);

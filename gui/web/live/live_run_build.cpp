@@ -47,9 +47,9 @@ void add_step_rows(const Json& tree, const Blueprint& blueprint, const builder::
   }
 }
 
-NodeSet chosen_in(const Json& question, const Blueprint& blueprint) {
+NodeSet chosen_in(const Json& question, const Blueprint& blueprint, const char* key = "chosen") {
   NodeSet nodes;
-  for (const Json& node : needed(question, "chosen").items())
+  for (const Json& node : needed(question, key).items())
     if (static_cast<std::size_t>(node.integer()) < blueprint.scenario.node_count())
       nodes = set_union(nodes, NodeSet{NodeId{static_cast<std::uint32_t>(node.integer())}});
   return nodes;
@@ -102,8 +102,12 @@ EditRemarks draw_on_page(const Json& question, const Blueprint& before, Json& tr
   const NodeSet nodes = chosen_in(question, before);
   if (find_verb(verb) == nullptr || nodes.empty())
     throw std::invalid_argument("a fault needs a verb and nodes");
-  const Json step = builder::fault_step(
-      verb, nodes, builder::drawn_period(verb, kNoFault, time_in(question), before), before);
+  const builder::Period period = is_true_in(question, "exact")
+                                     ? builder::period_from(time_in(question), before)
+                                     : builder::drawn_period(verb, kNoFault, time_in(question), before);
+  Json step = builder::fault_step(verb, nodes, period, before);
+  if (question.find("peers") != nullptr)
+    step.add(verb, builder::links_text(nodes, chosen_in(question, before, "peers"), before));
   if (is_true_in(question, "keeps") || !builder::replaces_faults(verb, before)) {
     add_step(tree, step);
     return {{}, true};

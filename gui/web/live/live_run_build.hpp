@@ -20,7 +20,8 @@ std::string form_answer(const Json& question);
 /// Takes one edit:
 /// - a "row" of that form, or a "setting" of Compare, with its "value";
 /// - a "recipe", or an "alternative";
-/// - a "verb" for the "chosen" nodes, which replaces the faults unless it "keeps" them;
+/// - a "verb" for the "chosen" nodes, which replaces the faults unless it "keeps" them. An "exact" one begins
+/// at the playhead, which is not rounded. With "peers", it acts on the links between them and those nodes;
 /// - a "grip" of a "step" with a "begin" and an "end", which moves "by" some time. Without a grip, the step
 /// is removed. Answers with the new {"text"}, the start of its fault, {"at"}, a {"notice"}, and whether it
 /// {"replaces"} a fault.

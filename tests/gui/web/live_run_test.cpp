@@ -277,6 +277,25 @@ TEST_CASE("the parts of a web application connect themselves in any order") {
   }
 }
 
+TEST_CASE("an exact fault begins at the playhead, also near the ends of the run") {
+  for (const std::int64_t at : {200'000, 41'370'000, 118'000'000}) {
+    LiveRun run;
+    Json question = asked("build", "netsplits/two-halves.json");
+    question.add("verb", "crash").add("chosen", Json::array({Json(2)})).add("open", Json::array());
+    const Json answer = answer_of(run, question.add("at", at).add("keeps", true).add("exact", true));
+    CHECK(answer.find("at")->integer() == at);
+    CHECK(json_or_text(answer.find("text")->text()).find("timeline")->items().size() == 2);
+  }
+}
+
+TEST_CASE("a cut with peers cuts only the links to them") {
+  LiveRun run;
+  Json question = asked("build", "netsplits/two-halves.json");
+  question.add("verb", "cut").add("chosen", Json::array({Json(0)})).add("keeps", true);
+  const Json answer = answer_of(run, question.add("peers", Json::array({Json(2), Json(4)})));
+  CHECK(json_or_text(answer.find("text")->text()).at("/timeline/1/cut")->text() == "a - {c, e}");
+}
+
 TEST_CASE("a cluster that has downed itself is explained by that decision") {
   LiveRun run;
   Json question{{"ask", "run"}, {"file", "mine.json"}};

@@ -8,6 +8,7 @@ import { awaitGivenRun, copyLink, keepInAddress, readLink } from "./address.js";
 import { showBuilder, tell } from "./build.js";
 import { followChart } from "./chart.js";
 import { pick, run, shortTime, text } from "./data.js";
+import { beginFaultMenu } from "./fault_menu.js";
 import { showOutcome } from "./outcome.js";
 import { play, showAll, state, takeRun } from "./run_page.js";
 import { showSetup } from "./setup.js";
@@ -238,6 +239,7 @@ export function beginLive() {
   element("text").value = own.text;
   live.written = element("text").value;
   beginTools();
+  beginFaultMenu();
   beginStudy();
   beginSource();
   // This also unpacks the simulator while the reader looks around.

@@ -7,6 +7,7 @@ import { beginBadges, closeBadge, openedNode } from "./badges.js";
 import { showBuilder } from "./build.js";
 import { followChart, showChart } from "./chart.js";
 import { countUntil, happened, happenedTimes, length, run, spanText, stops, stopTimes, takeData, text, timeText, traffic } from "./data.js";
+import { closeFaultMenu, showFaultOffer } from "./fault_menu.js";
 import { drawLanes, lanes, lanesCanvas, lanesScroll, layOutLanes, stackSteps, timeAt } from "./lanes.js";
 import { showLegends, toggleSigns } from "./legends.js";
 import { beginCourse, course, followCourse, leaveRun, onwardWords, progress, showCourse } from "./lesson_page.js";
@@ -175,6 +176,7 @@ export function showAll() {
   showWhy();
   showBuilder();
   showStudy();
+  showFaultOffer();
   element("own-run").hidden = !isOwnRun() || !run.stops.length;
   layOut();
 }
@@ -259,6 +261,7 @@ const keys = {
 
 /// Closes the last thing that was opened.
 function closeLast() {
+  if (closeFaultMenu()) return;
   if (!element("patience").hidden) element("leave-it").click();
   else if (!element("menu").hidden) showMenu(false);
   else if (why.subject) closeWhy();

@@ -202,6 +202,53 @@ TEST_CASE("nodes are chosen and crashed without a mouse, and the page says why",
   CHECK(comes_to_show("#why-answer", "crash"));
 }
 
+TEST_CASE("in Watch, a node crashes at the playhead, the run goes on, and Undo takes it back", "[.live]") {
+  const Page page = live_page("netsplits/two-halves.json");
+  browser().open(page.url() + "#t=12.34");
+  const std::string before = shown_run();
+  REQUIRE(comes_to_show("#settings", "variant"));
+  browser().type("#map", "\ue015\ue015\ue007");
+  CHECK(shown_text("#fault-menu b") == "b");
+  browser().type("#fault-menu [name=crash]", kEnter);
+  REQUIRE(wait_until([] { return is_shown("#undo-fault"); }));
+  CHECK(playhead_after(12'340'000) > 12'340'000);
+  CHECK(shown_text("#bar-rows").find("crash") != std::string::npos);
+  browser().click("#build");
+  const std::string saved = saved_text();
+  CHECK(shown_run().find(run_of(saved)) != std::string::npos);
+  const Json tree = json_or_text(saved);
+  CHECK(tree.at("/timeline/1/crash")->text() == "b");
+  CHECK(tree.at("/timeline/1/at")->text() == "12.34s");
+  browser().click("#watch");
+  browser().click("#undo-fault");
+  CHECK(wait_until([&] { return shown_run() == before; }));
+  CHECK(browser().console().empty());
+}
+
+TEST_CASE("in Watch, a click on a line offers to cut it, and a recorded page offers nothing", "[.live]") {
+  // Clicks all over the scene, until the menu has only a line.
+  const std::string click_a_line = R"js(
+      const map = document.getElementById("map"), menu = document.getElementById("fault-menu"), box = map.getBoundingClientRect();
+      for (let clientX = box.left; clientX < box.right; clientX += 20)
+        for (let clientY = box.top; clientY < box.bottom; clientY += 20) {
+          map.dispatchEvent(new MouseEvent("click", { clientX, clientY }));
+          if (menu.firstChild?.name === "cut") return menu.textContent;
+        }
+      return menu.textContent;)js";
+  const Page recorded("netsplits/two-halves.json"), page = live_page("netsplits/two-halves.json");
+  browser().open(recorded.url() + "#t=10");
+  settle();
+  CHECK(browser().script(click_a_line).empty());
+  CHECK_FALSE(is_shown("#how-to-break"));
+  browser().open(page.url() + "#t=10");
+  REQUIRE(comes_to_show("#settings", "variant"));
+  CHECK(browser().script(click_a_line).find(" – ") != std::string::npos);
+  browser().click("#fault-menu [name=cut]");
+  REQUIRE(wait_until([] { return is_shown("#undo-fault"); }));
+  browser().click("#build");
+  CHECK(json_or_text(saved_text()).at("/timeline/1/cut")->text().find(" - ") != std::string::npos);
+}
+
 TEST_CASE("a scenario that is typed into the page runs, or is told what is wrong with it", "[.live]") {
   const Page page = live_page("netsplits/two-halves.json");
   browser().open(page.url());
