@@ -28,12 +28,13 @@ std::string as_written(Duration time) { return to_text(Quantity{Unit::duration, 
 std::string Assumption::setting() const { return name + "=" + as_written(value); }
 
 std::vector<Assumption> assumptions_of(const Prepared& prepared) {
-  std::map<std::string, std::set<Duration>> values;
+  std::map<std::string, std::set<std::optional<Duration>>> values;
   for (const Configuration& configuration : prepared.configurations)
     for (const auto& [name, value] : configuration.contestant.assumed) values[name].insert(value);
   std::vector<Assumption> assumptions;
   for (const auto& [name, all] : values)
-    if (all.size() == 1 && *all.begin() > Duration{0}) assumptions.push_back({name, *all.begin()});
+    if (const std::optional<Duration>& value = *all.begin(); all.size() == 1 && value && *value > Duration{0})
+      assumptions.push_back({name, *value});
   return assumptions;
 }
 

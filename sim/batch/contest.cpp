@@ -40,8 +40,9 @@ void add_layer(const StackEntry& entry, std::set<std::string>& changed, Contesta
       contestant.compared.insert(
           fmt::format("{}={}", name, field.compared_values.empty() ? "all" : field.compared_values));
     if (field.is_assumed && field.type == FieldType::duration)
-      contestant.assumed.emplace(
-          name, Duration{given == entry.parameters.end() ? std::get<std::int64_t>(usual) : 0});
+      contestant.assumed.emplace(name, given == entry.parameters.end()
+                                           ? std::optional(Duration{std::get<std::int64_t>(usual)})
+                                           : std::nullopt);
     if (is_detector) contestant.detectors += " " + value_key(value);
     if (value_key(value) != value_key(usual) && changed.insert(name).second)
       contestant.changes += chosen != nullptr ? 2 : 1;

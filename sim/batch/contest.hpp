@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -29,9 +30,9 @@ struct Contestant {
   std::string strategy_setting;
   /// The settings that its protocols offer for a comparison, as values of --over.
   std::set<std::string> compared;
-  /// Its assumed parameters by their names for --set, with their defaults. 0 if the scenario sets the
+  /// Its assumed parameters by their names for --set, with their defaults. Nothing if the scenario sets the
   /// parameter in the first layer that has it.
-  std::map<std::string, Duration> assumed{};
+  std::map<std::string, std::optional<Duration>> assumed{};
 };
 
 /// `seed` draws the nodes of the steps.
