@@ -30,7 +30,7 @@ constexpr std::pair<MetricRole, Text> kAmountsByRole[] = {
       "{} {0:escritura|escrituras} en un primario ya sustituido"}},
     {MetricRole::killed_members,
      {"{} {0:member|members} shut down", "{} {0:miembro apagado|miembros apagados}"}},
-    {MetricRole::outage, {"no answer for {}", "sin respuesta durante {}"}},
+    {MetricRole::outage, {"no request succeeds for {}", "ninguna petición tiene éxito durante {}"}},
     {MetricRole::write_outage, {"no write confirmed for {}", "sin confirmar escrituras durante {}"}}};
 
 /// By RunEnding::Kind.

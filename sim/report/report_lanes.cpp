@@ -387,7 +387,10 @@ class LanePainter {
           all[p].role == MetricRole::routine)
         continue;
       UserText name = shown_name(all[p].name, all[p].spanish);
-      if (canvas_.is_picture()) std::replace(name.en.begin(), name.en.end(), '-', ' ');
+      if (canvas_.is_picture()) {
+        name.en.erase(0, name.en.rfind('.') + 1);
+        std::replace(name.en.begin(), name.en.end(), '-', ' ');
+      }
       Lane lane{Lane::Kind::property, name, cells(changes), {}};
       for (char& c : lane.cells)
         if (c == '.') c = ' ';

@@ -284,15 +284,13 @@ class RowWriter final : private Observer {
       default: return;
     }
     if (lacks_lifeline(record.other, focus_)) return set(Row::Kind::step, {});
-    // An intruder may have changed the message on its way.
-    if (record.body != nullptr) draft.fields = names_.fields(record);
+    if (record.body != nullptr) draft.fields = names_.fields(record);  // An intruder may have changed it.
     // Its arrow may end at a wall, far from the receiver.
     if (row.kind == Row::Kind::loss) row.note = say(kLostTo, names_.node(row.node), row.note);
     row.sender = record.other;
     row.name = count == 1 ? name : say(kSeveral, count, name);
-    const Blueprint& blueprint = run_.blueprint();
-    if (count == 1 && message_label(record, message_of(record, blueprint).message, blueprint).empty())
-      row.body = body_of(draft.fields);
+    const MessageInfo* const message = message_of(record, blueprint_).message;
+    if (count == 1 && message_label(record, message, blueprint_).empty()) row.body = body_of(draft.fields);
   }
 
   void add_values(Sequence& sequence) {

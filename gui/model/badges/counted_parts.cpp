@@ -31,7 +31,8 @@ void add_items(const std::vector<std::vector<LayerBadge>>& read, const Simulatio
   for (std::uint32_t n = 0; n < read.size(); ++n) {
     const BadgeItems* const items = shown_part(read[n], &Badge::items);
     const bool is_up = simulation.is_up(NodeId{n});
-    if (items == nullptr || !(is_up || items->is_durable)) continue;
+    if (items == nullptr || !(is_up || (items->is_durable && !simulation.nodes().has_lost_disk(NodeId{n}))))
+      continue;
     StateBadge& badge = badges[n];
     const ItemsLook& look = badge.items.emplace(
         ItemsLook{noun_for(1, items->noun), noun_for(2, items->noun), NodeId{n}, items->staying,
@@ -47,11 +48,11 @@ void add_items(const std::vector<std::vector<LayerBadge>>& read, const Simulatio
 void add_tally(const BadgeTally& tally, StateBadge& badge) {
   const bool has_failed = tally.is_closed && tally.count < tally.needed;
   const UserText words = say(kOfNeeded, tally.count, tally.needed);
-  // A small card keeps its first value.
-  const auto place = badge.lines.empty() || badge.lines.front().kind == BadgeLine::Kind::heading
-                         ? badge.lines.end()
-                         : badge.lines.begin() + 1;
-  badge.lines.insert(tally.is_closed && place != badge.lines.end() ? badge.lines.begin() : place,
+  // A table keeps its rows together. A small card keeps the first value, which a running vote must not
+  // displace.
+  const bool is_table = !badge.lines.empty() && badge.lines.front().kind == BadgeLine::Kind::heading;
+  const std::ptrdiff_t after_first = tally.is_closed || badge.lines.empty() ? 0 : 1;
+  badge.lines.insert(is_table ? badge.lines.end() : badge.lines.begin() + after_first,
                      {{has_failed ? BadgeLine::Kind::harm : BadgeLine::Kind::count, say(tally.label), words},
                       {.kind = BadgeLine::Kind::bar,
                        .label = say(tally.label),

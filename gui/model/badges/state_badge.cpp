@@ -310,6 +310,7 @@ std::vector<StateBadge> state_badges(const Simulation& simulation) {
     });
     // Other nodes take over a stock, so mark_changes() shows it only until the next stop.
     if (badge.is_stock) badge = {};
+    if (simulation.nodes().has_lost_disk(NodeId{n})) badge.lines.clear();
   }
   add_counted_parts(read, simulation, badges);
   add_parts(read, simulation, badges);

@@ -18,7 +18,7 @@ struct ReadMetric {
   Text label;
 };
 
-constexpr ReadMetric kReadMetrics[] = {{"reads.stale", {"old reads", "lect. antiguas"}},
+constexpr ReadMetric kReadMetrics[] = {{"reads.stale", {"stale reads", "lect. antiguas"}},
                                        {"reads.non-monotonic", {"went back", "retrocesos"}},
                                        {"reads.missing-own-write", {"missed own", "no ve lo suyo"}},
                                        {"register.linearizable", {"linearizable", "linealizable"}},
@@ -26,12 +26,18 @@ constexpr ReadMetric kReadMetrics[] = {{"reads.stale", {"old reads", "lect. anti
                                        {"register.causal", {"causal order", "orden causal"}}};
 constexpr Text kGuaranteeBroken{"no", "no"};
 
-/// Empty unless an expectation names the metric.
-std::vector<const Operation*> reads_against(std::string_view name, const Judge& judge) {
+constexpr Text kReadsStale{
+    "[{0} {0:reads|read} stale values]: a newer write had already been confirmed.",
+    "[{0} {0:lee|leen} valores antiguos]: ya estaba confirmada una escritura más reciente."};
+/// The caption about a stale read stays for this time.
+constexpr Duration kStaleStays = std::chrono::seconds{3};
+
+/// Empty unless an expectation names the metric, or unless it is an anomaly and `wants_anomalies`.
+std::vector<const Operation*> reads_against(std::string_view name, const Judge& judge, bool wants_anomalies) {
   const Expectations& plan = judge.plan();
   const std::size_t metric = plan.vocabulary->metric(name);
   if (metric == plan.vocabulary->metrics().size()) return {};
-  bool is_named = false;
+  bool is_named = wants_anomalies && plan.vocabulary->metrics()[metric].role == MetricRole::anomalies;
   for (std::size_t e = 0; e < plan.expectations.size(); ++e) is_named = is_named || plan.reads(e, name);
   const Operation* const first = is_named ? judge.measured().first_offender(metric) : nullptr;
   if (first == nullptr) return {};
@@ -52,11 +58,15 @@ BadReads::BadReads(const Simulation& simulation) {
   const Blueprint& blueprint = simulation.blueprint();
   if (!has_badges(blueprint) || !simulation.judge().shared_plan()) return;
   const Vocabulary& vocabulary = *simulation.judge().plan().vocabulary;
+  // Logs that differ show the cause of their stale reads, which says more.
+  const bool has_logs = std::ranges::any_of(state_badges(simulation),
+                                            [](const StateBadge& badge) { return badge.writes.has_value(); });
   for (const ReadMetric& metric : kReadMetrics) {
-    const std::vector<const Operation*> reads = reads_against(metric.name, simulation.judge());
+    const std::vector<const Operation*> reads = reads_against(metric.name, simulation.judge(), !has_logs);
     if (reads.empty()) continue;
     Guarantee guarantee{metric.label,
                         vocabulary.metrics()[vocabulary.metric(metric.name)].type == ValueType::flag,
+                        vocabulary.metrics()[vocabulary.metric(metric.name)].role == MetricRole::anomalies,
                         std::vector<std::vector<SimTime>>(blueprint.scenario.node_count()),
                         std::vector<bool>(blueprint.scenario.groups.size())};
     for (const Operation* const read : reads) {
@@ -79,6 +89,9 @@ void BadReads::add_to(std::vector<StateBadge>& badges, const Blueprint& blueprin
       if (count == 0) continue;
       badge.lines.push_back({BadgeLine::Kind::harm, say(guarantee.label),
                              guarantee.is_flag ? say(kGuaranteeBroken) : both(count_text(count))});
+      if (!guarantee.is_flag) badge.lines.back().count = static_cast<std::uint64_t>(count);
+      if (guarantee.is_staleness && now - ends[static_cast<std::size_t>(count - 1)] <= kStaleStays)
+        badge.captions.push_back({CaptionRank::harm, kReadsStale});
     }
 }
 

@@ -12,8 +12,8 @@ namespace netsplit::gui {
 class BadReads {
  public:
   BadReads() = default;
-  /// Finds the reads that break a guarantee which an expectation names. Requires a finished run.
-  /// O(n log n) for n operations.
+  /// Finds the stale reads, and those that break a guarantee which an expectation names. Requires a finished
+  /// run. O(n log n) for n operations.
   explicit BadReads(const Simulation& simulation);
 
   /// Adds the reads that have ended by `now` to the badges of their clients. A node without a badge gets
@@ -25,6 +25,7 @@ class BadReads {
     Text label;
     /// Its checker finds only the first bad read, so there is no count.
     bool is_flag = false;
+    bool is_staleness = false;
     /// By NodeId: when the node's bad reads ended, ascending.
     std::vector<std::vector<SimTime>> ends;
     /// By group: whether one of its nodes has a bad read.

@@ -23,9 +23,14 @@ constexpr Text kResultLasted{"for {1}, {0}", "durante {1}, {0}"},
     kResultAtEnd{"at the end, {}", "al final, {}"};
 constexpr Text kResultLostWrites{"{} confirmed {0:write is|writes are} lost",
                                  "se {0:pierde|pierden} {0} {0:escritura confirmada|escrituras confirmadas}"};
+constexpr Text kResultMissingWrites{
+    "{} confirmed {0:write is|writes are} missing at the end",
+    "al final {0:falta|faltan} {0} {0:escritura confirmada|escrituras confirmadas}"};
 constexpr Text kResultNoneFails{"no request fails", "no falla ninguna petición"};
 constexpr Text kResultGone{"this does not happen", "esto no ocurre"};
 constexpr Text kResultFrom{"the measurement begins at {}", "la medición empieza a los {}"};
+constexpr Text kResultSuspected{"a running node is suspected by mistake {0} {0:time|times}",
+                                "se sospecha por error de un nodo en marcha {0} {0:vez|veces}"};
 constexpr Text kResultNothing{"no harm was measured", "no se midió ningún daño"};
 constexpr Text kResultUnfinished{"the run stops early, and has no result",
                                  "la ejecución se detiene antes de tiempo y no tiene resultado"};
@@ -109,6 +114,8 @@ class ResultFacts {
     const batch::MeasureEntry& entry = run_.entry(amount);
     if (entry.meaning.role == MetricRole::lost_writes)
       return say(kResultLostWrites, count_text(amount.value));
+    if (entry.meaning.role == MetricRole::missing_writes)
+      return say(kResultMissingWrites, count_text(amount.value));
     const Text* const state =
         entry.meaning.kind == batch::MeasureKind::state_time ? state_words(entry) : nullptr;
     if (state == nullptr) return amount_text(run_, amount, blueprint_);
@@ -242,7 +249,10 @@ RunResult result_of(const Simulation& run, std::size_t stated) {
                  {say(kResultUntested, untested)});
   if (const auto& requests = ending.requests; requests.ok > 0 && requests.not_ok + requests.waiting == 0)
     facts.push_back({say(kResultNoneFails)});
-  if (facts.empty()) facts.push_back({say(kResultNothing)});
+  if (facts.empty()) {
+    const std::int64_t mistakes = batch::measure(batch::false_suspicions_source(), run).value_or(0);
+    facts.push_back({mistakes > 0 ? say(kResultSuspected, mistakes) : say(kResultNothing), {}, mistakes > 0});
+  }
   if (scenario.measure_from > Duration{0}) facts.push_back({say(kResultFrom, both(scenario.measure_from))});
   RunResult result = facts.front();
   if (facts.size() > 1) result.rest = facts[1].lead;

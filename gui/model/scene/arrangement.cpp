@@ -15,8 +15,8 @@ namespace netsplit::gui::scenes {
 namespace {
 
 constexpr double kSceneMargin = 8, kLargestScale = 1.3;
-/// A wider room is that of a laptop. Unit: pixels.
-constexpr double kLaptopRoom = 900;
+/// A wider room is on a laptop. A narrower one is on a phone, or has one of two runs. Unit: pixels.
+constexpr double kLaptopRoom = 700;
 struct FormRule {
   /// In a small room, its letters are too small below this scale.
   double least_scale;

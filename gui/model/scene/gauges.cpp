@@ -132,8 +132,8 @@ void draw_queue(const BadgeLine& line, Box room, bool is_large, Shapes& shapes) 
 void draw_tally(const BadgeLine& line, const Box& room, Shapes& shapes) {
   const double each = room.width / static_cast<double>(std::max(line.places, line.needed)),
                gap = std::min(2.0, each / 4);
-  const Paint fill =
-      line.count >= line.needed ? Paint::side2 : (line.is_full ? Paint::harm : Paint::wait_fill);
+  const Paint too_few = line.is_full ? Paint::harm : Paint::wait_fill;
+  const Paint fill = line.count >= line.needed ? Paint::side2 : too_few;
   for (std::uint64_t i = 0; i < std::max(line.places, line.needed); ++i) {
     const Box box =
         Box::around({room.x + each * (static_cast<double>(i) + 0.5), room.middle().y}, {each - 2 * gap, 7});

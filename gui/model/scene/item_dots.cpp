@@ -113,7 +113,7 @@ void draw_items(const ItemsLook& items, Box room, bool has_owners, Shapes& shape
   grid.add(items.staying, colour_of(items.node));
   for (const auto& [owner, count] : items.arrived) grid.add(count, colour_of(owner));
   grid.add(items.leaving, Paint::wait_fill);
-  grid.add(items.left + items.awaited, Paint::none, {Paint::line, 0.9, Stroke::dotted});
+  grid.add(items.left + items.awaited, Paint::none, {Paint::line, 0.7});
 }
 
 }  // namespace netsplit::gui::scenes

@@ -29,9 +29,8 @@ constexpr Text kSignCommitted{"committed entry, with its term", "entrada confirm
 constexpr Text kSignEverywhere{"on all replicas", "en todas las réplicas"},
     kSignNotEverywhere{"not on all replicas", "no está en todas las réplicas"},
     kSignOnOneSide{"only on this side", "solo en este lado"},
-    kSignItem{"{}, in the colour of its first owner", "{}, con el color de su primer dueño"},
-    kSignMustMove{"must move to another node", "debe pasar a otro nodo"},
-    kSignNotHere{"not here", "no está aquí"},
+    kSignItem{"colour of the first owner", "color del primer dueño"},
+    kSignMustMove{"must move", "debe trasladarse"}, kSignNotHere{"not here", "no está aquí"},
     kSignDoubted{"suspected, but still a member", "bajo sospecha, pero aún es miembro"},
     kSignRemoved{"removed", "retirado"},
     kSignNeeded{"answers; tick: the number needed", "respuestas; la raya marca el mínimo"},
@@ -43,7 +42,7 @@ struct SignsOfRun {
        has_lost_end = false;
   bool has_queue = false, has_slots = false, has_timer = false, has_unsettled = false;
   bool has_doubts = false, has_tally = false, has_vector = false;
-  UserText bar, ring, item;
+  UserText bar, ring;
 
   void add(const Moment& moment) {
     for (const NodeLook& look : moment.nodes) {
@@ -69,7 +68,6 @@ struct SignsOfRun {
         has_tally = has_tally || line.needed > 0;
         has_vector = has_vector || line.kind == BadgeLine::Kind::vector;
         if (line.is_bar()) bar = line.label;
-        if (line.kind == BadgeLine::Kind::items) item = line.items.singular;
       }
   }
 };
@@ -114,9 +112,9 @@ std::vector<LegendEntry> Scene::legend() const {
          box_shape(Depth::fill, {14, 1, 11, 14}, 3, Paint::side2)},
         say(kSignOnOneSide));
   const bool has_moves = cast_.has_moves && form <= Form::compact;
-  add(has_moves, {box_shape(Depth::fill, square.grown(-2), 8, Paint::side1)}, say(kSignItem, run.item));
+  add(has_moves, {box_shape(Depth::fill, square.grown(-2), 8, Paint::side1)}, say(kSignItem));
   add(has_moves, {box_shape(Depth::fill, square.grown(-2), 8, Paint::wait_fill)}, say(kSignMustMove));
-  add(has_moves, {box_shape(Depth::fill, square.grown(-2), 8, Paint::none, {Paint::line, 1, Stroke::dotted})},
+  add(has_moves, {box_shape(Depth::fill, square.grown(-2), 8, Paint::none, {Paint::line})},
       say(kSignNotHere));
   add(run.has_vector && form <= Form::compact,
       {box_shape(Depth::fill, square, 4, Paint::none, {Paint::dim, 1.1, Stroke::dashed})}, say(kSignBehind));

@@ -34,11 +34,15 @@ std::map<CardsOfLabel, const LabelledMessage*> labels_at(SimTime now, const Cast
   return shown;
 }
 
+/// The colours of the letters and of the ground.
+std::pair<Paint, Paint> usual_paints(bool is_large) {
+  return is_large ? std::pair{Paint::wait, Paint::wait_soft} : std::pair{Paint::accent, Paint::accent_soft};
+}
+
 void draw_label(const LabelledMessage& message, const Cast& cast, const Stage& stage, SimTime now,
                 std::vector<Box>& taken, Shapes& shapes) {
   const bool is_large = message.bytes >= kLargeMessage, is_lost = message.is_lost && message.ended <= now;
-  const Paint ink = is_lost ? Paint::harm : (is_large ? Paint::wait : Paint::accent);
-  const Paint ground = is_lost ? Paint::harm_soft : (is_large ? Paint::wait_soft : Paint::accent_soft);
+  const auto [ink, ground] = is_lost ? std::pair{Paint::harm, Paint::harm_soft} : usual_paints(is_large);
   const Lettering bold{14, ink, true, Align::centre}, plain{14, ink, false, Align::centre};
   const UserText& words = cast.labels[message.label];
   const UserText size = is_large ? rounded_size(Bytes{message.bytes}) : UserText{};

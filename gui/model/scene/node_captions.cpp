@@ -45,7 +45,7 @@ constexpr Text kDownAndDoubted{
     "{0} está caído, y {1} {1:sospecha|sospechan} de él. La primera sospecha vence en {2}."},
     kDownAndSuspected{"{0} is down, and {1} {1:suspects|suspect} it.",
                       "{0} está caído, y {1} {1:sospecha|sospechan} de él."};
-constexpr Text kRedFigure{"{0} {0:counts|count} [{1}: {2}].", "{0} {0:registra|registran} [{1}: {2}]."},
+constexpr Text kRedFigure{"{0}: [{2} {1}].", "{0}: [{2} {1}]."},
     kAllSucceed{"{0} {0:request has|requests have} succeeded, and none has failed.",
                 "{0} {0:petición ha|peticiones han} tenido éxito, y ninguna ha fallado."},
     kSomeSucceed{"{0} {0:request has|requests have} succeeded, and {1} {1:has|have} not.",

@@ -41,9 +41,12 @@ struct ReplicaSide {
   }
 };
 
+/// Where a holder stands, from the highest layout to the lowest.
+enum class HolderPlace : std::uint8_t { above, beside, among };
+
 class ReplicaArranger {
  public:
-  ReplicaArranger(const Cast& cast, const Division& division, bool has_holders) {
+  ReplicaArranger(const Cast& cast, const Division& division, HolderPlace place) {
     const bool has_zones = std::ranges::any_of(
         cast.cards, [&](const Card& card) { return card.has_writes && !card.zone.empty(); });
     for (std::size_t c = 0; c < cast.cards.size(); ++c) {
@@ -55,9 +58,12 @@ class ReplicaArranger {
         continue;
       }
       const std::string zone = has_zones ? card.zone : "";
-      auto column = std::ranges::find(side.columns, zone, &ReplicaColumn::zone);
+      const bool is_holder = card.is_holder && place != HolderPlace::among;
+      auto column = std::ranges::find_if(side.columns, [&](const ReplicaColumn& one) {
+        return one.zone == zone && (place != HolderPlace::beside || one.holders.empty() != is_holder);
+      });
       if (column == side.columns.end()) column = side.columns.insert(column, {zone});
-      (has_holders && card.is_holder ? column->holders : column->followers).push_back(c);
+      (is_holder ? column->holders : column->followers).push_back(c);
     }
   }
 
@@ -163,8 +169,8 @@ Path route_between_columns(const Box& left, const Box& right) {
 std::optional<Arrangement> arrange_replicas(const Cast& cast, const Division& division, const Room& room,
                                             double head) {
   if (!cast.has_only_replicas || std::ranges::count(division, kNone) > 0) return {};
-  for (const bool has_holders : {true, false}) {
-    const ReplicaArranger arranger(cast, division, has_holders);
+  for (const HolderPlace place : {HolderPlace::above, HolderPlace::beside, HolderPlace::among}) {
+    const ReplicaArranger arranger(cast, division, place);
     const Point least = arranger.size(kNarrowestColumn);
     const double fits =
         std::min(room.size.x / (least.x + 2 * kColumnMargin), room.size.y / (least.y + head + kColumnMargin));

@@ -256,8 +256,13 @@ Caption Scene::caption(const Moment& moment) const {
 }
 
 Caption Scene::caption_at_stop(const Bookmark& stop, const Moment& moment) const {
-  if (Caption usual = caption(moment); stop.says.empty() && !usual.says.empty()) return usual;
-  return stop_caption(stop.words(), cast_);
+  if (!stop.says.empty()) return stop_caption(stop.says, cast_);
+  if (Caption usual = caption(moment); !usual.says.empty()) return usual;
+  Caption question = stop_caption(stop.words(), cast_);
+  // The sentences before the question describe the setting, which the side panel has too.
+  for (std::string* const words : {&question.says.en, &question.says.es})
+    if (const std::size_t end = words->rfind(". "); end != std::string::npos) words->erase(0, end + 2);
+  return question;
 }
 
 Shapes Scene::caption_shapes(const Caption& caption, const Moment& moment) const {

@@ -13,9 +13,6 @@ namespace netsplit::gui::scenes {
 
 inline constexpr std::size_t kMostLegendEntries = 6;
 
-/// The room for the picture of a page at 1366x768, and on a phone. A page scales the scene that fits better.
-inline constexpr Room kLaptopPage{{1010, 500}}, kPhonePage{{386, 394}};
-
 inline constexpr Text kRoutineSwitch{"Routine messages", "Mensajes de rutina"};
 
 struct LegendEntry {

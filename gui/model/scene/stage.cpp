@@ -173,7 +173,7 @@ std::optional<Box> Stage::free_spot(const Path& path, Point size, const std::vec
   Path spots;
   // The ends stay free for the arrowheads.
   at = std::clamp(at, 0.2, 0.8);
-  for (const double by : {0.0, 0.1, -0.1, 0.2, -0.2, 0.3, -0.3})
+  for (const double by : {0.0, 0.1, -0.1, 0.2, -0.2, 0.3, -0.3, 0.45, -0.45, 0.6, -0.6})
     spots.push_back(start_of(path, std::clamp(at + by, 0.2, 0.8)).back());
   const Point middle = spots.front();
   spots.insert(spots.end(), {{middle.x, middle.y - size.y / 2 - 5},
@@ -186,6 +186,8 @@ std::optional<Box> Stage::free_spot(const Path& path, Point size, const std::vec
         spots.end() -
             (std::abs(path.front().x - path.back().x) > std::abs(path.front().y - path.back().y) ? 3 : 2),
         spots.end());
+  // Below the cross that a wall puts on a level line.
+  spots.push_back({middle.x, middle.y + size.y / 2 + 13});
   for (const Point spot : spots) {
     const Box box = Box::around(spot, size);
     const auto covers = [&](const Box& other) { return box.grown(2).overlaps(other); };

@@ -17,7 +17,7 @@ constexpr Text kWritesRange{"writes 1–{}", "escrituras 1–{}"},
 /// A bar has so many lengths, because a page stores each of them.
 constexpr double kWritesSteps = 60;
 /// The longest bar leaves this share of its room for the number of a short part.
-constexpr double kBesideLongestBar = 0.2;
+constexpr double kBesideLongestBar = 0.16;
 constexpr double kWritesGap = 3, kWritesCaption = 19, kThinBar = 10;
 constexpr Lettering kWritesLetters{15, Paint::dim, false, Align::centre};
 
@@ -58,7 +58,7 @@ WritesParts parts_of(const WritesLook& writes, Paint colour) {
 void label_rest(const WritesParts& parts, const Box& part, Box beside, Shapes& shapes) {
   if (parts.words.empty()) return;
   const Lettering inside{15, Paint::surface, true, Align::centre};
-  if (0.9 * text_width(parts.words, inside) + 8 <= part.width)
+  if (0.8 * text_width(parts.words, inside) + 8 <= part.width)
     return shapes.push_back(text_shape(parts.words, part.grown(-3), inside));
   beside.take_left(kWritesGap);
   const bool fits = 0.8 * text_width(parts.words, inside) <= beside.width;
@@ -106,6 +106,9 @@ void draw_writes(const WritesLook& writes, Box room, WritesStyle style, Paint co
   if (parts.rest > 0)
     shapes.push_back(box_shape(Depth::fill, rest, radius, is_pale ? soft_tone(parts.colour) : parts.colour,
                                {parts.colour}));
+  // Writes that only this follower has are at risk, so they get their number in a thin bar too.
+  if (style == WritesStyle::plain && (writes.is_dropping || (writes.only_here > 0 && !writes.is_source)))
+    label_rest(parts, {}, room, shapes);
   if (style != WritesStyle::labelled) return;
   const UserText range = say(kWritesRange, writes_figure(parts.common));
   if (parts.common > 0 && 0.85 * text_width(range, kWritesLetters) <= common.width)

@@ -188,6 +188,7 @@ std::string LiveRun::run(const Json& question) {
     return true;
   });
   RunPageOptions options;
+  options.has_builder = true;
   options.language = text_in(question, "language") == "es" ? Language::spanish : Language::english;
   options.command = command_of(asked, is_true_in(question, "unsaved"));
   options.alternatives = alternative_params(asked.set, *asked.set_blueprint);

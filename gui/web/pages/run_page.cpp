@@ -1,9 +1,12 @@
 #include "gui/web/pages/run_page.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
+#include "gui/model/recording/step_kind.hpp"
 #include "gui/model/scene/cast.hpp"
+#include "sim/report/numbers/numbers.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::gui {
@@ -179,6 +182,24 @@ void take_looks(Player& player, RunPage& run_page, const Progress& progress) {
   }
 }
 
+/// As gui/web/assets/run/time_bar.js has them. Faults with one title would share a row.
+std::size_t bar_rows(const RunPage& run_page) {
+  constexpr std::size_t kMostFaultRows = 4;
+  std::set<FaultId> faults;
+  bool has_other_steps = false;
+  for (const Band& band : run_page.bands) {
+    if (band.kind != Band::Kind::fault) continue;
+    if (nature_of(band.fault, *run_page.blueprint) == StepNature::fault) faults.insert(band.fault);
+    else has_other_steps = true;
+  }
+  const Lesson& lesson = run_page.lesson;
+  const bool asks =
+      std::ranges::any_of(run_page.bookmarks, [](const Bookmark& stop) { return stop.question.has_value(); });
+  const bool has_requests = !asks && lesson.numbers && lesson.numbers->total.not_ok > 0;
+  return std::min(faults.size(), kMostFaultRows) + (has_other_steps ? 1 : 0) + lesson.conditions.size() +
+         (has_requests ? 1 : 0);
+}
+
 void take_stops(Player& player, RunPage& run_page) {
   for (const Bookmark& bookmark : run_page.bookmarks) {
     run_page.shown.emplace_back();
@@ -226,7 +247,8 @@ RunPage make_run_page(Player& player, RunPageOptions options, const std::functio
   run_page.bookmarks = bookmarks_of(recording.blueprint->scenario);
   run_page.opening = std::clamp(run_page.options.at.value_or(opening_of(recording, run_page.bookmarks)),
                                 run_page.from, run_page.until);
-  run_page.pictures = RunPageScenes(recording, run_page.flights);
+  run_page.pictures =
+      RunPageScenes(recording, run_page.flights, {bar_rows(run_page), run_page.options.has_builder});
   take_stops(player, run_page);
   take_looks(player, run_page, progress);
   return run_page;
@@ -238,6 +260,7 @@ void write_run_page(const std::string& path, const std::shared_ptr<const Bluepri
   OutputFile file(path);
   Player player(blueprint);
   RunPageOptions own = options;
+  own.has_builder = options.live && options.course.empty();
   own.has_diagram = !options.live && options.course.empty();
   file.write(to_html(make_run_page(player, std::move(own))));
   file.close();

@@ -57,6 +57,8 @@ struct RunPageOptions {
   std::string course;
   /// The page carries a finished sequence diagram.
   bool has_diagram = false;
+  /// The page also has the scene in the size that the builder needs.
+  bool has_builder = false;
   // When there is more of something than this, the page has the time around the first fault, and says so.
   std::size_t most_messages = 20'000;
   /// Marks in the diagram.

@@ -7,11 +7,26 @@
 #include <string>
 
 #include "gui/web/pages/run_page_data.hpp"
-#include "sim/run/setup/field_text.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui {
 namespace {
+
+/// The rooms for the picture on a phone, and in the builder at 1366x768. A page scales the scene that fits
+/// best.
+constexpr scenes::Room kPhonePage{{386, 394}}, kBuilderPage{{746, 360}};
+
+/// The room in *Watch* at 1366x768, as gui/web/assets/run/run_page.css leaves it above the time bar.
+scenes::Room laptop_page(const Recording& recording, std::size_t rows) {
+  constexpr std::size_t kRoomyRows = 3;
+  constexpr double kWidth = 1010, kWithoutRows = 588, kRoomyRow = 24, kCloseRow = 19;
+  const bool has_roles =
+      std::ranges::any_of(recording.samples, [](const auto& moment) { return moment->has_authorities; });
+  rows += has_roles ? 1 : 0;
+  const double stops = recording.blueprint->scenario.bookmarks.empty() ? 0 : kRoomyRow;
+  return {{kWidth,
+           kWithoutRows - stops - static_cast<double>(rows) * (rows > kRoomyRows ? kCloseRow : kRoomyRow)}};
+}
 
 /// Pages have lengths in tenths of a unit.
 void write_tenths(std::initializer_list<double> lengths, PageJson& out) {
@@ -89,10 +104,12 @@ void write_numbers(const Numbers& numbers, PageJson& out) {
 
 }  // namespace
 
-RunPageScenes::RunPageScenes(const Recording& recording, const std::vector<Flight>& flights) {
-  for (const scenes::Room& room : {scenes::kLaptopPage, scenes::kPhonePage})
-    if (auto scene = scenes::Scene::of(recording, room))
-      films_.push_back({std::move(*scene), room == scenes::kPhonePage});
+RunPageScenes::RunPageScenes(const Recording& recording, const std::vector<Flight>& flights,
+                             const Layout& layout) {
+  std::vector rooms{laptop_page(recording, layout.bar_rows), kPhonePage};
+  if (layout.has_builder) rooms.push_back(kBuilderPage);
+  for (const scenes::Room& room : rooms)
+    if (auto scene = scenes::Scene::of(recording, room)) films_.push_back({std::move(*scene), room});
   for (const Flight& flight : flights)
     if (!films_.empty())
       message_uses_ += fmt::to_string(static_cast<int>(films_.front().scene.cast().use_of(flight)));
@@ -111,8 +128,9 @@ void RunPageScenes::take_holders(SimTime t, const Moment& moment) {
   const scenes::Cast& cast = films_.front().scene.cast();
   if (cast.duties.size() != 1) return;
   const NodeSet holders = cast.holders_of(cast.duties.front(), moment);
-  const UserText names =
-      holders.empty() ? UserText{} : cast.shown(both(short_nodes(holders, *cast.blueprint)));
+  UserText names;
+  for (const NodeId node : holders)
+    names = joined(names, ", ", cast.shown(both(cast.blueprint->node_name(node))));
   std::vector<builder::Track::Bar>& bars = holders_.bars;
   const bool has_open_bar = !bars.empty() && bars.back().period.end == kForever;
   if (has_open_bar && bars.back().says == names) return;
@@ -165,7 +183,9 @@ void RunPageScenes::write(PageJson& out) const {
   for (const Film& film : films_) {
     out.open('{')
         .key("narrow")
-        .number(film.is_narrow ? 1 : 0)
+        .number(film.room == kPhonePage ? 1 : 0)
+        .key("width")
+        .number(std::llround(film.room.size.x))
         .key("end")
         .time(film.scene.cast().blueprint->end());
     write_numbers(film.scene.cast().card_of, out.key("cardOf"));

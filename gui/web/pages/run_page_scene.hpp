@@ -1,6 +1,6 @@
 #pragma once
-// The scenes of a page over time: a wide one and a narrow one. A shape is written once, with the moments at
-// which it appears, changes its text or disappears.
+// The scenes of a page over time: one for each room that the page may have. A shape is written once, with the
+// moments at which it appears, changes its text or disappears.
 
 #include <cstdint>
 #include <map>
@@ -16,9 +16,15 @@ namespace netsplit::gui {
 
 class RunPageScenes {
  public:
+  struct Layout {
+    /// The rows of the time bar, without those of the stops and of a unique role.
+    std::size_t bar_rows = 0;
+    bool has_builder = false;
+  };
+
   RunPageScenes() = default;
   /// `flights` are those of the page.
-  RunPageScenes(const Recording& recording, const std::vector<Flight>& flights);
+  RunPageScenes(const Recording& recording, const std::vector<Flight>& flights, const Layout& layout);
 
   /// Records the pictures that apply from `t` on. Requires ascending times.
   void take(SimTime t, const Moment& moment);
@@ -31,7 +37,7 @@ class RunPageScenes {
  private:
   struct Film {
     scenes::Scene scene;
-    bool is_narrow = false;
+    scenes::Room room;
     /// Shapes without their texts.
     JsonPieces shapes{}, stages{};
     /// By shape: pairs of a frame and a text. The text -1 hides the shape.

@@ -227,7 +227,7 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .offence = {"{1} reads {5} under key {2}, which had been replaced",
                  "{1} lee {5} en la clave {2}, un valor ya sustituido"},
      .role = MetricRole::anomalies,
-     .amount = {"{} {0:read returns|reads return} an old value",
+     .amount = {"{} {0:read is|reads are} stale",
                 "{} {0:lectura devuelve|lecturas devuelven} un valor antiguo"}},
     {.name = "reads.versions-behind",
      .spanish = "versiones de retraso",

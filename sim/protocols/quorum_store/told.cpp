@@ -138,7 +138,7 @@ std::vector<UserText> QuorumStore::advise(const Config& config, const Surroundin
 
 void QuorumStore::badge(const QuorumStore& self, Badge& b) {
   // A few of many keys would say nothing.
-  if (self.durable.entries.size() < Badge::kMostRows) {
+  if (!self.durable.entries.empty() && self.durable.entries.size() <= Badge::kMostRows + 1) {
     b.headings({"key", "clave"}, {"value", "valor"});
     for (const auto& [key, entry] : self.durable.entries)
       b.row({.name = Value::count(key), .value = Value::count(entry.value)});
@@ -148,8 +148,8 @@ void QuorumStore::badge(const QuorumStore& self, Badge& b) {
     if (tally->count < tally->needed)
       b.caption(
           CaptionRank::harm,
-          {"[{0} {0:finds|find} no quorum:] {1} of the {2} replicas that {0:it needs|they need} {1:answers|answer}.",
-           "[{0} no {0:alcanza|alcanzan} el quórum:] {1:responde|responden} {1} de las {2} réplicas necesarias."},
+          {"[{0} {0:finds|find} no quorum:] {2} replicas must answer, but only {1} {1:does|do}.",
+           "[{0} no {0:alcanza|alcanzan} el quórum:] deben responder {2} réplicas, pero solo lo {1:hace|hacen} {1}."},
           {Value::count(static_cast<std::int64_t>(tally->count)),
            Value::count(static_cast<std::int64_t>(tally->needed))});
   }

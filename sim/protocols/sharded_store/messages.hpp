@@ -95,8 +95,9 @@ struct KeyedEntry {
 struct Batch {
   static constexpr std::string_view name = "batch";
   static constexpr std::string_view spanish = "un lote de claves|lotes de claves";
+  /// An empty batch only says that no key comes, so it has no label.
   static constexpr MessageLook look{.line = {"keys", "claves"},
-                                    .label = {"{keys} {keys:key|keys}", "{keys} {keys:clave|claves}"}};
+                                    .label = {"{keys:1 key|{keys} keys|}", "{keys:1 clave|{keys} claves|}"}};
   /// By which they move; it may come before the keeper's own word.
   Shared<ShardMap> map;
   /// Of all that its sender ever sent.

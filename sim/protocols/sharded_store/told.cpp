@@ -98,9 +98,13 @@ void ShardedStore::badge(const ShardedStore& self, Badge& b) {
   // A node without a shard only routes requests.
   if (!self.has_shard_ && self.durable.entries.empty() && self.handed_over_ == 0) return;
   b.items(self.shown_keys());
-  constexpr Text kWaiting{"waiting", "en cola"};
-  if (self.line_.size() >= kLongQueue) b.harm(kWaiting, self.line_.size());
-  else if (!self.line_.empty()) b.count(kWaiting, self.line_.size());
+  if (self.line_.size() >= kLongQueue) {
+    b.harm({"waiting", "en cola"}, self.line_.size());
+    b.caption(
+        CaptionRank::waiting,
+        {"[{1} requests wait] at the shard of {0}.", "[{1} peticiones esperan] en el fragmento de {0}."},
+        {Value::count(std::ssize(self.line_))});
+  }
   const auto& placement = self.durable.map->now;
   for (std::size_t i = 0; i < placement.nodes().size(); ++i) {
     if (placement.nodes()[i] != self.self_) continue;

@@ -12,6 +12,8 @@ namespace {
 constexpr Text kNoSite{
     "that node runs no site: in `site`, name nodes that run `sessions` or a `load-balancer`",
     "ese nodo no aloja ningún sitio: indique en `site` nodos con `sessions` o un `load-balancer`"};
+/// Log-ins that are lost within this time of each other are one event.
+constexpr Duration kLossIsRecent = std::chrono::seconds{10};
 }  // namespace
 
 void Visitors::Config::fields(Fields<Config>& f) {
@@ -75,7 +77,10 @@ void Visitors::take(Ctx& ctx, const Pending& asked, const Visited& visited) {
     ctx.measure(0, ctx.now() - asked.sent);
     // Who has logged out does not need the cookies any more; the thief does.
     if (asked.wish != Wish::log_out) person.cookies = visited.cookies;
-    if (asked.wish == Wish::page && asked.by_thief) ctx.add(1, 1);
+    if (asked.wish == Wish::page && asked.by_thief) {
+      ctx.add(1, 1);
+      ++stolen_pages_;
+    }
     return end(ctx, asked, Outcome::ok);
   }
   const bool was_robbed = person.is_robbed;
@@ -84,7 +89,8 @@ void Visitors::take(Ctx& ctx, const Pending& asked, const Visited& visited) {
   if (was_robbed) return end(ctx, asked, Outcome::fail);
   if (visited.verdict == Verdict::unknown) {
     ctx.add(0, 1);
-    if (lost_at_ == LocalTime::min() || ctx.now() - lost_at_ > std::chrono::seconds{10})
+    ++lost_log_ins_;
+    if (lost_at_ == LocalTime::min() || ctx.now() - lost_at_ > kLossIsRecent)
       ctx.mark(LoggedOut{visited.cookies.server == kNobody ? asked.site : visited.cookies.server});
     lost_at_ = ctx.now();
   }
@@ -105,6 +111,20 @@ void Visitors::on_command(Ctx& ctx, const LogOut& command) {
     people_[person].is_robbed = true;
     ask(ctx, person, Wish::log_out);
   }
+}
+
+void Visitors::badge(const Visitors& self, Badge& b) {
+  b.harm({"log-ins lost", "sesiones perdidas"}, self.lost_log_ins_);
+  b.harm({"pages for thieves", "páginas robadas"}, self.stolen_pages_);
+  const bool has_thief = std::ranges::any_of(self.people_, &Person::is_robbed);
+  if (has_thief && self.stolen_pages_ > 0)
+    b.caption(CaptionRank::harm,
+              {"[Thieves get pages] with the cookies of visitors who have logged out.",
+               "[Unos ladrones ven páginas] con las cookies de visitantes que han cerrado la sesión."});
+  else if (self.lost_log_ins_ > 0 && b.now() - self.lost_at_ <= kLossIsRecent)
+    b.caption(CaptionRank::harm,
+              {"[Visitors must log in again]: the server does not know their sessions.",
+               "[Los visitantes deben volver a iniciar sesión]: el servidor no conoce sus sesiones."});
 }
 
 void Visitors::observe(Observed<Visitors>& o) {

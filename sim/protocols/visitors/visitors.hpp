@@ -112,6 +112,7 @@ struct Visitors {
   void on_message(Context<Visitors>& ctx, NodeId from, const Visited& visited);
 
   static void observe(Observed<Visitors>& o);
+  static void badge(const Visitors& self, Badge& b);
 
  private:
   using Ctx = Context<Visitors>;
@@ -138,6 +139,7 @@ struct Visitors {
   std::uint64_t next_ = 0;
   /// The last time that a log-in was lost.
   LocalTime lost_at_ = LocalTime::min();
+  std::uint64_t lost_log_ins_ = 0, stolen_pages_ = 0;
 };
 
 }  // namespace netsplit::visits

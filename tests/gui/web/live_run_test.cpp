@@ -218,8 +218,8 @@ TEST_CASE("an empty system gets groups and lines, and a crash of its database fa
 TEST_CASE("the result of a run with invariants counts and explains only what the user sees") {
   LiveRun run;
   const Json answer = answer_of(run, asked("run", "../tests/data/scenes/patroni.json"));
-  CHECK(answer.at("/run/result/lead/0")->text() == "47 confirmed writes missing at the end");
-  CHECK(answer.at("/run/result/rest/0")->text().ends_with("1 of 1 expectation is not met"));
+  CHECK(answer.at("/run/result/lead/0")->text() == "47 confirmed writes are missing at the end");
+  CHECK(to_json_text(*answer.at("/run/result/others")).find("” is not met") != std::string::npos);
   const Json why = first_reason_of_result(run);
   CHECK(why.at("/steps/0/at")->integer() == 20'000'000);
 }
@@ -302,7 +302,8 @@ TEST_CASE("a cluster that has downed itself is explained by that decision") {
   edit(run, question, {{"recipe", "akka"}});
   edit(run, question,
        {{"verb", "crash"}, {"chosen", Json::array({Json(4)})}, {"at", 30'000'000}, {"keeps", true}});
-  CHECK(answer_of(run, question).at("/run/result/lead/0")->text() == "at the end: nobody serves");
+  CHECK(answer_of(run, question).at("/run/result/lead/0")->text() ==
+        "at the end, no node takes part in a cluster");
   const Json why = first_reason_of_result(run);
   CHECK(to_json_text(*why.find("steps")).find("minority: 2 of 5") != std::string::npos);
 }
@@ -330,5 +331,5 @@ TEST_CASE("groups with different values are compared one by one") {
 TEST_CASE("a question about a bad state does not hide that state from the result") {
   LiveRun run;
   const Json answer = answer_of(run, asked("run", "deploys/second-cluster.json"));
-  CHECK(answer.at("/run/result/rest/0")->text().find("at the end: two clusters") != std::string::npos);
+  CHECK(answer.at("/run/result/lead/0")->text().find("and until the end, ") != std::string::npos);
 }

@@ -51,7 +51,9 @@ export class SceneView {
   layOut() {
     ({ width: this.width, height: this.height } = this.canvas.parentElement.getBoundingClientRect());
     const PHONE = 480, isNarrow = this.width < (this.width < PHONE ? 1.7 : 1.3) * this.height;
-    this.film = this.data?.films.find((/** @type {any} */ film) => film.narrow > 0 === isNarrow);
+    // The widest scene that needs little shrinking, or else the smallest.
+    const films = this.data?.films.filter((/** @type {any} */ film) => film.narrow > 0 === isNarrow) ?? [], LEAST_SCALE = 0.88;
+    this.film = films.find((/** @type {any} */ film) => this.width >= LEAST_SCALE * film.width) ?? films.pop();
     this.frame = -1;
     if (this.film) this.showFrame(state.t);
   }

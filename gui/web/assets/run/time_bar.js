@@ -49,7 +49,7 @@ function otherStepsOfBar() {
 }
 
 /** @typedef {{begin: number, end: number, tone: string, says?: Both, step?: number}} Bar An end of -1 is none. */
-/** @type {{name: Both, kind: string, bars: Bar[]}[]} A row of the kind "wrong" could answer a question. */
+/** @type {{name: Both, kind: string, bars: Bar[], isRole?: boolean}[]} A row of the kind "wrong" could answer a question. */
 export let barOf = [];
 export const endOf = (/** @type {{end: number}} */ { end }) => (end < 0 ? Infinity : end);
 
@@ -59,7 +59,7 @@ function watchedRows() {
   const states = conditions.filter(({ hasTwoHolders }) => !(holders && hasTwoHolders))
     .map(({ name, spans, isHarm }) => ({ name, bars: spans.map(([begin, end]) => ({ begin, end, tone: isHarm ? "harm" : "wait" })) }));
   // A request stands at the time of its sending, which would show its failure too early.
-  const troubles = [holders, ...states, !hidesAhead && run.result?.requests].filter(Boolean).map((track) => ({ ...track, kind: "wrong" }));
+  const troubles = [holders, ...states, !hidesAhead && run.result?.requests].filter(Boolean).map((track) => ({ ...track, kind: "wrong", isRole: track === holders }));
   return [...faultRowsOfBar(), ...otherStepsOfBar(), ...troubles];
 }
 
@@ -89,8 +89,8 @@ export function showBar() {
   if (building.isDragging) return;
   barOf = isBuilding() && live.timeline ? builtRows() : watchedRows();
   barRows.classList.toggle("many", barOf.length > (isBuilding() ? 2 : 1) * ROOMY_ROWS);
-  renew(barRows, barOf.flatMap(({ name, kind, bars }) => {
-    const label = made("span", "bar-name " + kind, pick(name)), track = made("span", "track " + kind);
+  renew(barRows, barOf.flatMap(({ name, kind, bars, isRole }) => {
+    const label = made("span", "bar-name " + kind, pick(name)), track = made("span", "track " + kind + (isRole ? " holders" : ""));
     label.title = pick(name);
     track.append(...bars.filter(({ begin }) => begin <= barUntil).map(pieceOf));
     return [label, track];

@@ -107,8 +107,8 @@ TEST_CASE("a member that has stopped shows no entities") {
 
 TEST_CASE("registers show their epoch, detectors whom they suspect, and a bank its balances") {
   const auto halves = badges_at("netsplits/two-halves", 60s);
-  CHECK(sentence_of(halves[0]).starts_with("epoch: 1; log: "));
-  CHECK(sentence_of(halves[2]).starts_with("epoch: 2; log: "));
+  CHECK(sentence_of(halves[0]) == "writes: 404; epoch: 1");
+  CHECK(sentence_of(halves[2]) == "writes: 426; epoch: 2");
   CHECK(sentence_of(badges_at("lessons/zones", 0s)[0]) == "suspects: nobody");
   CHECK(sentence_of(badges_at("bank/aggregates", 30s)[0]).find("account ") != std::string::npos);
   CHECK(badges_at("gossip/rumor", 1s).empty());
@@ -121,7 +121,7 @@ TEST_CASE("a paused primary keeps its role and its epoch") {
   REQUIRE(moment.nodes[0].is_paused);
   CHECK(moment.nodes[0].titles.at(0).is_unique);
   CHECK(moment.nodes[1].titles.at(0).is_unique);
-  CHECK(sentence_of(moment.state_badges[0]).starts_with("epoch: 1; "));
+  CHECK(sentence_of(moment.state_badges[0]).ends_with("; epoch: 1"));
 }
 
 TEST_CASE("a crashed node keeps its last residents for the tray, also after the next stop") {
@@ -148,7 +148,7 @@ TEST_CASE("badges show the versions, settings, addresses and prices that a scena
 
 TEST_CASE("only the side without a quorum shows failed operations") {
   const auto badges = badges_at("studies/cap-dial", 35s);
-  CHECK(sentence_of(badges[0]).starts_with("0: value "));
+  CHECK(sentence_of(badges[0]).find(": 2 of 3 needed; ") != std::string::npos);
   CHECK(sentence_of(badges[0]).find("; no quorum: ") != std::string::npos);
   CHECK(sentence_of(badges[2]).find("no quorum") == std::string::npos);
 }
@@ -175,10 +175,10 @@ TEST_CASE("the badges count the bad reads of each client, and their sums are tho
     return sum;
   };
   // The report has these numbers, and the times of the first bad reads.
-  CHECK(sum_at(60s, "old reads") == 97);
+  CHECK(sum_at(60s, "stale reads") == 97);
   CHECK(sum_at(60s, "went back") == 19);
   CHECK(sum_at(60s, "missed own") == 59);
-  CHECK(sum_at(2s, "old reads") == 0);
+  CHECK(sum_at(2s, "stale reads") == 0);
   CHECK(sum_at(45s, "one order") == 0);
   CHECK(sum_at(46s, "one order") == 1);
   CHECK(player.at(kStart + 1s).state_badges[0].shape == player.at(kStart + 60s).state_badges[0].shape);
@@ -186,11 +186,11 @@ TEST_CASE("the badges count the bad reads of each client, and their sums are tho
 
 TEST_CASE("a run without bad reads keeps no room for them") {
   const StateBadge strict = badges_at("quorum/baskets", 90s)[0];
-  CHECK(sentence_of(strict).find("old reads") == std::string::npos);
+  CHECK(sentence_of(strict).find("stale reads") == std::string::npos);
   Player sloppy(ToldFile::blueprint("quorum/baskets", "sloppy quorum"));
   sloppy.record();
   const StateBadge badge = sloppy.at(kStart + 90s).state_badges[0];
-  CHECK(sentence_of(badge).find("old reads") != std::string::npos);
+  CHECK(sentence_of(badge).find("stale reads") != std::string::npos);
   CHECK(badge.shape.lines == strict.shape.lines + 1);
 }
 

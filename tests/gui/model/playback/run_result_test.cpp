@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include <map>
 #include <random>
 
 #include "sim/base/display.hpp"
@@ -42,7 +43,7 @@ TEST_CASE("a result begins with the harm that lasts, and keeps the other facts")
 
 TEST_CASE("stale reads, a global name on two nodes, and moved keys are results") {
   const RunResult stale = result_of_file(scene_test::scene_input("quorum"));
-  CHECK(stale.lead.en == "14 reads return an old value");
+  CHECK(stale.lead.en == "14 reads are stale");
   CHECK(stale.condition == "reads.stale == 0");
   CHECK(result_of_file(scene_test::scene_input("global")).lead.en ==
         "for 15.2 s, two processes have the same global name");
@@ -63,9 +64,8 @@ DrawnStore drawn_store(std::size_t kind, std::mt19937& random) {
   const auto from_to = [&](unsigned least, unsigned most) {
     return least + static_cast<unsigned>(random() % (most - least + 1));
   };
-  const char* const clients = R"({"register-client": {"rate": "3/s", "keys": 2, "patience": "%"}})";
-  std::string client = clients;
-  client.replace(client.find('%'), 1, one_of({"2s", "60s"}));
+  std::string client = fmt::format(R"({{"register-client": {{"rate": "3/s", "keys": 2, "patience": "{}"}}}})",
+                                   one_of({"2s", "60s"}));
   const std::vector<std::string> stacks{
       fmt::format(R"({{"quorum-store": {{"read-quorum": {}, "write-quorum": {}}}}})", from_to(1, 3),
                   from_to(1, 3)),
@@ -113,7 +113,7 @@ TEST_CASE("the result of a generated run names each loss and each checker that i
       CHECK(result.lead.en.find("confirmed write") != std::string::npos);
     if (store.promises_linearizability && metric_of(run, "register.linearizable") == 0) {
       ++found["register.linearizable"];
-      CHECK((says("old value") || says("not linearizable")));
+      CHECK((says(" stale") || says("not linearizable")));
     }
     std::int64_t waiting = 0;
     run.judge().measured().operations().for_each([&](const netsplit::Operation& request) {

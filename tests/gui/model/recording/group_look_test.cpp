@@ -60,7 +60,9 @@ TEST_CASE("a sketch has the colours of the lesson") {
   Player player(blueprint);
   player.record();
   const gui::Moment late = player.at(SimTime{std::chrono::seconds{45}});
-  const scenes::Division sides = scenes::division_at(late, scenes::cast_of(player.recording(), true));
-  REQUIRE(sides.size() == sketch.nodes.size());
-  for (std::size_t n = 0; n < sides.size(); ++n) CHECK(sketch.nodes[n].side == sides[n]);
+  const scenes::Cast cast = scenes::cast_of(player.recording(), true);
+  const scenes::Division sides = scenes::division_at(late, cast);
+  REQUIRE(cast.card_of.size() == sketch.nodes.size());
+  for (std::size_t n = 0; n < sketch.nodes.size(); ++n)
+    CHECK(sketch.nodes[n].side == sides.at(cast.card_of[n]));
 }

@@ -60,7 +60,7 @@ TEST_CASE("keys that move have a dot each, and their messages have labels") {
   CHECK(dots_of(run, 13s, Paint::none) == 116 + 32);
   CHECK(run.box("d").x >= run.box("a").right() + 150);
   CHECK(run.count("50 keys", 13s) == 2);
-  CHECK(run.count("10 MB", 13s) == 2);
+  CHECK(run.count("10.2 MB", 13s) == 2);
   CHECK(run.use_of("ask") == MessageUse::routine);
   CHECK(run.caption(30s) == "148 of 600 keys have moved to node d.");
 }
@@ -85,7 +85,7 @@ TEST_CASE("a tally counts the answers against the quorum") {
   Shown run("studies/cap-dial");
   CHECK(run.count("2 of 3 needed", 20s) == 2);
   CHECK(run.count("3 of 3 needed", 20s) == 3);
-  CHECK(run.caption(20s) == "a and b find no quorum: 2 of the 3 replicas that they need answer.");
+  CHECK(run.caption(20s) == "a and b find no quorum: 3 replicas must answer, but only 2 do.");
 }
 
 TEST_CASE("a suspicion of SWIM shows before its member is removed") {

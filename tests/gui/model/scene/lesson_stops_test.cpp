@@ -62,12 +62,6 @@ TEST_CASE("each stop of each lesson has its own sentence, no filler and no small
         const std::string caption = drawn_caption(scene, shapes);
         const Strings small = small_texts(shapes, scene.stage_at(moment).arrangement.scale);
         CAPTURE(lesson.number, r, stop.at.count(), caption, small);
-        if (getenv("DUMP"))
-          fmt::print("L{} {} r{} {}s kind{} form{}/{} cards{} | {}{}\n", lesson.number, lesson.name, r,
-                     stop.at.count() / 1e9, (int)scene.stage_at(moment).arrangement.kind,
-                     (int)scene.stage_at(moment).arrangement.form,
-                     (int)scene.stage_at(moment).arrangement.client_form, scene.cast().cards.size(),
-                     stop.says.empty() ? "? " : "", caption);
         CHECK(small.empty());
         if (stop.says.empty()) CHECK_FALSE(is_filler(caption));
         else CHECK(caption == stop_caption(stop.says, scene.cast()).says.en);

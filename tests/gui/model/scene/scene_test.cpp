@@ -17,6 +17,9 @@
 namespace scene_test {
 namespace {
 
+/// The scene's part of a window of 1920x1080. It has room for whole cards.
+constexpr Room kLargeWindow{{1420, 830}};
+
 TEST_CASE("a node stands behind its callers, and a crash moves no card") {
   Shown shop("scaling/services");
   CHECK(shop.box("buyers").right() < shop.box("orders").x);
@@ -38,7 +41,7 @@ TEST_CASE("zones and machines are frames") {
 }
 
 TEST_CASE("a split has a wall between its sides, and a node that both reach stands at its foot") {
-  Shown bank("bank/3-2");
+  Shown bank("bank/3-2", kLargeWindow);
   const Path wall = bank.at(50s).placed.walls.at(0);
   CHECK(bank.box("b").right() < wall.front().x);
   CHECK(bank.box("c").x > wall.front().x);
@@ -63,7 +66,7 @@ TEST_CASE("twenty peers stand in a ring, each beside the next") {
 }
 
 TEST_CASE("processes appear in their nodes, with their links and their end") {
-  Shown links("beam/links");
+  Shown links("beam/links", kLargeWindow);
   CHECK(links.count("worker", 11s) == 1);
   CHECK(links.count("link", 11s) == 1);
   CHECK(links.count("monitor", 11s) == 1);

@@ -27,6 +27,8 @@ using Strings = std::vector<std::string>;
 
 /// The scene's part of a window of 1366x768, and of a phone.
 inline constexpr Room kWindow{{1010, 520}}, kPhone{{386, 394}};
+/// The same in a page, above a time bar with four rows.
+inline constexpr Room kLaptopPage{{1010, 490}};
 
 inline std::string scene_input(const std::string& name) {
   return netsplit::tests::source_dir() + "/tests/data/scenes/" + name + ".json";
