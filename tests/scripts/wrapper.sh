@@ -31,6 +31,8 @@ target=${*: -1}
 echo "${GLIBC_TUNABLES:-}" >"$there/tunables"
 [[ ! -e $there/$target.breaks ]] || { echo 'error: it breaks'; cat "$there/$target.breaks"; exit 1; }
 for step in {1..20}; do echo "[$step/20] Building CXX object one/$step.cpp.o"; done
+# Without the trap, bash ignores a Ctrl-C that arrives just as a sleep ends.
+trap 'trap - INT; kill -INT $$' INT
 while [[ -e $there/$target.waits ]]; do sleep 0.1; done
 # netsplit-page writes into the file after -o which page it is.
 printf '#!/bin/sh\necho "%s $*"\n[ "$1" != page ] || echo "$*" >"%s/page.html"\n' "$target" "$there" >"$2/program"
