@@ -178,7 +178,9 @@ void unrank_dead_service(const Prepared& prepared, Table& table) {
   };
   if (!std::ranges::all_of(table.rows, always_stalls)) return;
   for (Column& column : table.columns)
-    if (column.kind == Column::Kind::failed || column.meaning.is_outage()) column.better = Better::neutral;
+    if (column.kind == Column::Kind::failed || column.meaning.is_outage() ||
+        column.meaning.role == MetricRole::unanswered)
+      column.better = Better::neutral;
 }
 
 void count_messages(const Prepared& prepared, const Store& store, Table& table) {

@@ -170,12 +170,16 @@ class Endings(unittest.TestCase):
         self.report(web([]))
         for part in "01":
             self.netsplit("batch", "s.json", "--seeds", "1..2", "--part", f"{part}/2", "-o", f"{part}.db")
-        with closing(sqlite3.connect(self.folder / "1.db")) as old:
-            old.executescript("DELETE FROM measure WHERE name IN ('request.outage', 'request.stalled'); DROP TABLE meaning")
-            names = old.execute("SELECT name FROM measure").fetchall()
-        self.netsplit("batch", "merge", "0.db", "1.db", "-o", "all.db")
-        with closing(sqlite3.connect(self.folder / "all.db")) as merged:
-            self.assertEqual(merged.execute("SELECT name FROM measure").fetchall(), names)
+        for release, removal in (
+            ("0.4.0", "DELETE FROM measure WHERE name = 'requests.still-waiting'"),
+            ("0.2.0", "DELETE FROM measure WHERE name IN ('request.outage', 'request.stalled'); DROP TABLE meaning"),
+        ):
+            with closing(sqlite3.connect(self.folder / "1.db")) as old:
+                old.executescript(removal)
+                names = old.execute("SELECT name FROM measure").fetchall()
+            self.netsplit("batch", "merge", "0.db", "1.db", "-o", f"{release}.db")
+            with closing(sqlite3.connect(self.folder / f"{release}.db")) as merged:
+                self.assertEqual(merged.execute("SELECT name FROM measure").fetchall(), names)
 
     def test_a_file_without_meanings_gives_the_same_answer(self):
         self.netsplit("batch", "arena/3-2", "--strategies", "keep-majority,down-all", "--seeds", "1..2", "-o", "r.db")
