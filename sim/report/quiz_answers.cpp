@@ -16,6 +16,8 @@ namespace {
 constexpr Text kAnswerNoOption{"none of its options comes true", "no se cumple ninguna de sus opciones"};
 constexpr Text kAnswerWithin{"{0} (allowed error: ± {1})", "{0} (error admitido: ± {1})"};
 constexpr Text kAnswerRange{"{0} (accepted: {1} to {2})", "{0} (se admite de {1} a {2})"};
+/// 100 % as the number of a Value.
+constexpr std::int64_t kWholeShare = 1'000'000'000'000;
 constexpr Text kAnswerTwoOptions{"«{}» and «{}» both come true", "se cumplen «{}» y «{}»"};
 constexpr Text kAnswerNotMeasured{"{} has no value in this run", "{} no tiene valor en esta ejecución"};
 constexpr Text kAnswerNobody{"no node has {} on", "ningún nodo tiene {} activo"};
@@ -53,6 +55,7 @@ struct AnswerFinder {
       const auto bound = [&](double factor) {
         Value limit = value;
         limit.number = std::llround(static_cast<double>(value.number) * factor);
+        if (value.number <= kWholeShare) limit.number = std::min(limit.number, kWholeShare);
         return UserText{words_of(limit, blueprint, Language::english),
                         words_of(limit, blueprint, Language::spanish)};
       };
