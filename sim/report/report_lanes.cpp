@@ -386,11 +386,10 @@ class LanePainter {
       if (held == Duration{0} || held >= end_ - kStart || all[p].better == Better::more ||
           all[p].role == MetricRole::routine)
         continue;
-      UserText name = shown_name(all[p].name, all[p].spanish);
-      if (canvas_.is_picture()) {
-        name.en.erase(0, name.en.rfind('.') + 1);
-        std::replace(name.en.begin(), name.en.end(), '-', ' ');
-      }
+      // A picture has room only for the part after a holding's name.
+      const std::size_t own = canvas_.is_picture() ? all[p].name.rfind('.') + 1 : 0;
+      UserText name = shown_name(all[p].name.substr(own), all[p].spanish);
+      if (canvas_.is_picture()) std::replace(name.en.begin(), name.en.end(), '-', ' ');
       Lane lane{Lane::Kind::property, name, cells(changes), {}};
       for (char& c : lane.cells)
         if (c == '.') c = ' ';

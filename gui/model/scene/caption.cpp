@@ -53,9 +53,13 @@ std::vector<Caption> in_lines(const Caption& caption, std::size_t count) {
 
 /// Returns false if a language has only one sentence.
 bool drop_last_sentence(UserText& text) {
-  const std::size_t en = text.en.rfind(". "), es = text.es.rfind(". ");
-  if (en == std::string::npos || es == std::string::npos) return false;
-  text = {text.en.substr(0, en + 1), text.es.substr(0, es + 1)};
+  UserText shorter = text;
+  for (std::string* const words : {&shorter.en, &shorter.es}) {
+    const std::size_t stop = words->rfind(". ");
+    if (stop == std::string::npos) return false;
+    words->resize(stop + 1);
+  }
+  text = std::move(shorter);
   return true;
 }
 

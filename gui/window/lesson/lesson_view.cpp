@@ -17,7 +17,6 @@
 #include "gui/model/scene/cast.hpp"
 #include "gui/window/lesson/alternatives_dialog.hpp"
 #include "gui/window/lesson/question_card.hpp"
-#include "gui/window/lesson/result_line.hpp"
 #include "gui/window/lesson/rival_map.hpp"
 #include "gui/window/lesson/stop_tables.hpp"
 #include "gui/window/lesson/time_bar.hpp"
@@ -28,6 +27,8 @@
 #include "gui/window/panes/map_pane.hpp"
 #include "gui/window/panes/story_pane.hpp"
 #include "gui/window/sentences.hpp"
+#include "sim/base/name_marks.hpp"
+#include "sim/scenario/title.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -56,6 +57,63 @@ constexpr int kLessonPanelShare = 26, kLessonProjectedPanelShare = 35;
 constexpr int kLessonLeastStory = 5;
 /// A lower view is a low one. Unit: lines of text.
 constexpr int kLowView = 42;
+
+/// The line above the time bar that says how the whole run ends.
+/// Its tool tip has the facts for which the line has no room. It stays empty while it could answer a
+/// question.
+class ResultLine final : public Pane {
+ public:
+  explicit ResultLine(Desk& desk);
+
+ protected:
+  void refresh(Change change) override;
+
+ private:
+  bool is_hidden_by_question() const;
+
+  QLabel* words_;
+};
+
+ResultLine::ResultLine(Desk& desk) : Pane(desk), words_(new QLabel) {
+  words_->setObjectName(QStringLiteral("result"));
+  words_->setTextFormat(Qt::RichText);
+  words_->setWordWrap(true);
+  words_->setMinimumWidth(1);
+  auto* row = new QHBoxLayout(this);
+  row->setContentsMargins(8, 4, 8, 0);
+  row->addWidget(words_);
+  ResultLine::refresh(Change::run);
+}
+
+bool ResultLine::is_hidden_by_question() const {
+  const bool asks =
+      std::ranges::any_of(desk().bookmarks(), [](const Bookmark& stop) { return stop.question.has_value(); });
+  return (asks || desk().hides_future()) && desk().now() < desk().blueprint()->end();
+}
+
+void ResultLine::refresh(Change) {
+  const auto lesson = desk().lesson();
+  // Two runs have their results on the card above their maps.
+  if (!lesson || !desk().blueprint() || desk().rival() || is_hidden_by_question()) {
+    words_->clear();
+    return words_->setToolTip({});
+  }
+  const auto sentence = [&](const UserText& fact) {
+    const Language language = desk().language();
+    QString text = QString::fromStdString(
+        with_display_words(plain_names(fact.in(language)), lesson->blueprint->scenario.words, language));
+    return text.isEmpty() ? text : (text.left(1).toUpper() + text.mid(1) + QLatin1Char('.')).toHtmlEscaped();
+  };
+  const RunResult& result = lesson->result;
+  const Theme& theme = desk().theme();
+  words_->setFont(theme.font(theme.text_size()));
+  words_->setText(QStringLiteral("<b style=\"color: %1\">%2</b> %3")
+                      .arg((result.is_bad ? theme.bad() : theme.text()).name(), sentence(result.lead),
+                           sentence(result.rest)));
+  QStringList others;
+  for (const UserText& fact : result.others) others << QStringLiteral("<p>%1</p>").arg(sentence(fact));
+  words_->setToolTip(others.join(QString()));
+}
 
 }  // namespace
 

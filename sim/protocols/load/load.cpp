@@ -220,7 +220,7 @@ void Load::badge(const Load& self, Badge& b) {
       std::chrono::round<std::chrono::seconds>(b.now() - self.unserved_since_.value_or(b.now()));
   if (waited > std::max<Duration>(std::chrono::seconds{1}, 2 * self.recent_response_)) {
     const Value time = Value::quantity(Unit::duration, waited.count());
-    b.harm({"no answer for", "sin respuesta"}, time);
+    b.harm({"no success for", "sin éxito"}, time);
     b.caption(
         CaptionRank::waiting,
         {"No request from {0} has succeeded for {1}.", "Ninguna petición de {0} tiene éxito desde hace {1}."},

@@ -148,8 +148,8 @@ void QuorumStore::badge(const QuorumStore& self, Badge& b) {
     if (tally->count < tally->needed)
       b.caption(
           CaptionRank::harm,
-          {"[{0} {0:finds|find} no quorum:] {2} replicas must answer, but only {1} {1:does|do}.",
-           "[{0} no {0:alcanza|alcanzan} el quórum:] deben responder {2} réplicas, pero solo lo {1:hace|hacen} {1}."},
+          {"[{0} {0:finds|find} no quorum:] {2} replicas of the key must answer, but {1} {1:does|do}.",
+           "[{0} no {0:alcanza|alcanzan} el quórum:] deben responder {2} réplicas de la clave, y lo {1:hace|hacen} {1}."},
           {Value::count(static_cast<std::int64_t>(tally->count)),
            Value::count(static_cast<std::int64_t>(tally->needed))});
   }

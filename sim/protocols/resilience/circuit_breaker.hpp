@@ -128,8 +128,8 @@ void show_open_breaker(Timer reset, const BreakerSettings* settings, Badge& b) {
   if (settings == nullptr || !b.deadline(reset)) return;
   b.timer({"the open breaker", "el circuito abierto"}, reset, settings->reset_timeout);
   b.caption(CaptionRank::harm,
-            {"[The circuit breaker of {0} is open]: it refuses calls at once, without sending them.",
-             "[El circuito de {0} está abierto]: rechaza las llamadas al instante, sin enviarlas."});
+            {"[The circuit breaker of {0} is open]: calls have failed, so it refuses new ones at once.",
+             "[El circuito de {0} está abierto]: han fallado llamadas, y rechaza las nuevas al instante."});
 }
 
 }  // namespace netsplit::resilience

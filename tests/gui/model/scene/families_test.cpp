@@ -38,7 +38,7 @@ TEST_CASE("two logs share a grey part, and a dropped part is red for 3 s") {
   CHECK(run.count("121 new", 60s) == 1);
   CHECK(run.count("143 new", 60s) == 1);
   CHECK(run.caption(92s) == "Node a drops 249 confirmed writes.");
-  CHECK(run.count("249 lost", 92s) == 1);
+  CHECK(run.count("249 lost", 92s) == 2);
   CHECK(run.count("249 lost", 95s) == 0);
 }
 
@@ -85,7 +85,7 @@ TEST_CASE("a tally counts the answers against the quorum") {
   Shown run("studies/cap-dial");
   CHECK(run.count("2 of 3 needed", 20s) == 2);
   CHECK(run.count("3 of 3 needed", 20s) == 3);
-  CHECK(run.caption(20s) == "a and b find no quorum: 3 replicas must answer, but only 2 do.");
+  CHECK(run.caption(20s) == "a and b find no quorum: 3 replicas of the key must answer, but 2 do.");
 }
 
 TEST_CASE("a suspicion of SWIM shows before its member is removed") {

@@ -72,7 +72,7 @@ TEST_CASE("a client shows no response time during an outage") {
     "timeline": [{"at": "10s", "crash": "web"}]})");
   CHECK(run.count("response", 9s) == 1);
   CHECK(run.count("response", 40s) == 0);
-  CHECK(run.count("no answer for", 40s) == 1);
+  CHECK(run.count("no success for", 40s) == 1);
   CHECK(run.count("30 s", 40s) == 1);
 }
 
