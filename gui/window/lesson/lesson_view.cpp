@@ -106,7 +106,7 @@ void ResultLine::refresh(Change) {
   };
   const RunResult& result = lesson->result;
   const Theme& theme = desk().theme();
-  words_->setFont(theme.font(theme.text_size()));
+  words_->setFont(theme.font(theme.text_size() * 7 / 6));
   words_->setText(QStringLiteral("<b style=\"color: %1\">%2</b> %3")
                       .arg((result.is_bad ? theme.bad() : theme.text()).name(), sentence(result.lead),
                            sentence(result.rest)));

@@ -70,6 +70,7 @@ struct CatchUp {
 struct EpochIs {
   static constexpr std::string_view name = "epoch-is";
   static constexpr std::string_view spanish = "un aviso de la época|avisos de la época";
+  static constexpr MessageLook look{{"new epoch", "época nueva"}};
   Epoch epoch;
 };
 
