@@ -13,7 +13,7 @@
 namespace netsplit::gui::scenes {
 namespace {
 
-constexpr Text kLiveTwice{"[{0} {0:lives|live} on two nodes at once.]",
+constexpr Text kLiveTwice{"[{0} {0:exists|exist} on two nodes at once.]",
                           "[{0} {0:está|están} en dos nodos a la vez.]"},
     kLiveNowhere{"[{0} {0:lives|live} nowhere.]", "[{0} no {0:está|están} en ningún nodo.]"},
     kNowhereAndTimer{"[{0} {0:lives|live} nowhere], and {1} lasts {2} more.",

@@ -62,7 +62,7 @@ struct Sharding : Entities {
   static constexpr Holding holdings[] = {
       {"entity",
        {"live entities", "entidades vivas"},
-       {"an entity lives on two nodes at once", "una entidad vive en dos nodos a la vez"}}};
+       {"an entity exists on two nodes at once", "una entidad existe en dos nodos a la vez"}}};
   static constexpr Measure measures[] = {
       {"wait",
        Unit::duration,

@@ -102,7 +102,7 @@ TEST_CASE("candidates on two sides get no common sentence, and a start is no har
 }
 
 TEST_CASE("a global name on two nodes, and an open breaker, are harm") {
-  CHECK(Shown(scene_input("global")).caption(25s) == "Global name cron lives on two nodes at once.");
+  CHECK(Shown(scene_input("global")).caption(25s) == "Global name cron exists on two nodes at once.");
   Shown run(scene_input("breaker"));
   CHECK(run.caption(20s).starts_with("The circuit breaker of shop is open"));
   CHECK(run.count("open breaker", 20s) == 1);
