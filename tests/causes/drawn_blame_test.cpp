@@ -120,7 +120,8 @@ void check_reasons(std::uint64_t number, std::string_view name) {
   for (const ToldMark& mark : runs.story().marks())
     if (blueprint.protocols[mark.layer.index()]->marks[mark.index].name == name)
       runs.judge(mark, std::to_string(number), score);
-  CHECK(score.wrong == std::vector<std::string>{});
+  CAPTURE(score.wrong);
+  CHECK(score.wrong.empty());
   CHECK(score.right > 0);
 }
 

@@ -116,8 +116,8 @@ Arrangement arrange(const Cast& cast, const Division& division, const Room& room
   const double foot = cast.has_tray ? kTrayRow : 0;
   const bool has_clients = std::ranges::count(cast.cards, NodeRole::client, &Card::role) > 0;
   LayoutContest contest(cast, division, room, head + foot);
-  for (std::uint8_t number = 0; number < std::size(kFormRules); ++number) {
-    const Form form{number};
+  for (std::size_t number = 0; number < std::size(kFormRules); ++number) {
+    const auto form = static_cast<Form>(number);
     double worth = rule_of(form).worth;
     contest.enter(form, form, worth);
     for (const Form smaller : {Form::two_values, Form::one_value})

@@ -21,7 +21,7 @@ constexpr double kLeastReplicaScale = 0.62;
 /// The replicas of one zone on one side.
 struct ReplicaColumn {
   std::string zone;
-  Cards holders{}, followers{};
+  Cards holders, followers;
 
   double height() const {
     return kColumnTitle + kColumnPadding +
@@ -62,7 +62,7 @@ class ReplicaArranger {
       auto column = std::ranges::find_if(side.columns, [&](const ReplicaColumn& one) {
         return one.zone == zone && (place != HolderPlace::beside || one.holders.empty() != is_holder);
       });
-      if (column == side.columns.end()) column = side.columns.insert(column, {zone});
+      if (column == side.columns.end()) column = side.columns.insert(column, {zone, {}, {}});
       (is_holder ? column->holders : column->followers).push_back(c);
     }
   }

@@ -100,7 +100,7 @@ void ResultLine::refresh(Change) {
   }
   const auto sentence = [&](const UserText& fact) {
     const Language language = desk().language();
-    QString text = QString::fromStdString(
+    const QString text = QString::fromStdString(
         with_display_words(plain_names(fact.in(language)), lesson->blueprint->scenario.words, language));
     return text.isEmpty() ? text : (text.left(1).toUpper() + text.mid(1) + QLatin1Char('.')).toHtmlEscaped();
   };

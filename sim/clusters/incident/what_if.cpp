@@ -7,6 +7,7 @@
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/incident/scenario.hpp"
 #include "sim/clusters/incident/system.hpp"
+#include "sim/report/measures/run_ending.hpp"
 
 namespace netsplit::incident {
 namespace {

@@ -51,7 +51,7 @@ constexpr const char *kReplicasToWrite = "primary-replica.min-replicas-to-write"
 /// The settings of the runs. They are the user's own, unless there is a correction.
 struct TestedSettings {
   config::Parameters parameters;
-  std::optional<advice::Correction> correction{};
+  std::optional<advice::Correction> correction;
 };
 
 /// Replaces a min-replicas-to-write that the healthy cluster cannot meet, because its runs would blame each
@@ -63,7 +63,7 @@ TestedSettings tested_settings(config::Parameters own, const advice::Cluster& cl
   // A lag of 0 turns the check off.
   if (!own.values.contains(kReplicasToWrite) || own.seconds(kLagOfReplicas, 1) == 0 ||
       own.number(kReplicasToWrite) < static_cast<double>(servers))
-    return {std::move(own)};
+    return {std::move(own), std::nullopt};
   // With half of the servers as replicas, the primary is in a majority.
   const std::string written = std::exchange(own.values[kReplicasToWrite], fmt::to_string(servers / 2));
   return {std::move(own),
