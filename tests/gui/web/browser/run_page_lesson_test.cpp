@@ -260,8 +260,10 @@ TEST_CASE("a page compares its replicas, and a key opens the badge of one node, 
   browser().resize(1366, 768);
   browser().open(page.url() + "#lang=es");
   browser().script(kCollectWords);
-  go_to(70);
+  // The stop at 70 s has its own caption.
+  go_to(69);
   CHECK(browser().script("return String(window.written.has('Las 5 copias son iguales.'))") == "true");
+  go_to(70);
   browser().type("#map", "\ue015\ue015");
   CHECK(wait_until([] {
     return shown_text("#voice").find("b — lista: té (nuevo), leche; dinero: 30, antes 70") !=
