@@ -108,7 +108,7 @@ void draw_writes(const WritesLook& writes, Box room, WritesStyle style, Paint co
                                {parts.colour}));
   // Writes that only this follower has are at risk, so they get their number in a thin bar too.
   if (style == WritesStyle::plain && (writes.is_dropping || (writes.only_here > 0 && !writes.is_source)))
-    label_rest(parts, {}, room, shapes);
+    label_rest(parts, {}, Box::around(room.middle(), {room.width, kWritesCaption}), shapes);
   if (style != WritesStyle::labelled) return;
   const UserText range = say(kWritesRange, writes_figure(parts.common));
   if (parts.common > 0 && 0.85 * text_width(range, kWritesLetters) <= common.width)

@@ -233,13 +233,14 @@ std::size_t compare_figures(const std::string& caption, const netsplit::Simulati
 
 /// Holds the caption of each moment with a mark against that mark. Returns how many it has compared.
 std::size_t compare_with_marks(Shown& run) {
-  // By the name of a mark: the captions that it contradicts. @ stands for the node that has made it.
+  // By the name of a mark, alone or after its protocol: the captions that it contradicts.
+  // @ stands for the node that has made it.
   const std::map<std::string, std::string> denials{
       {"suspect", R"(no node has noticed|members see each other|but [^.]*\b@\b[^.]* not noticed)"},
       {"promote", "[Tt]here is no primary"},
       {"elected", "[Tt]here is no leader|@ asks for votes"},
       {"discard", "^(?!.* drops )"},
-      {"falls-short", "^(?!.* no quorum)"}};
+      {"quorum-store.falls-short", "^(?!.* no quorum)"}};
   constexpr std::size_t kMostOfOneMark = 3;
   const netsplit::gui::Recording& recording = run.player.recording();
   std::map<std::string, std::size_t> seen;
@@ -247,7 +248,9 @@ std::size_t compare_with_marks(Shown& run) {
   for (const netsplit::gui::Entry& entry : recording.entries) {
     const netsplit::Record& mark = entry.record;
     if (mark.kind != netsplit::RecordKind::mark) continue;
-    const std::string& name = recording.blueprint->protocols[mark.layer.index()]->marks[mark.index].name;
+    const auto& protocol = *recording.blueprint->protocols[mark.layer.index()];
+    std::string name = protocol.marks[mark.index].name;
+    if (!denials.contains(name)) name = fmt::format("{}.{}", protocol.name, name);
     if (!denials.contains(name) || ++seen[name] > kMostOfOneMark) continue;
     const std::string denial =
         std::regex_replace(denials.at(name), std::regex("@"), recording.blueprint->node_name(mark.node));
