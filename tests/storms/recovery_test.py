@@ -11,6 +11,8 @@ import generate
 PROGRAM, SEEDS, FAMILIES = sys.argv[1], range(1, int(sys.argv[2]) + 1), sys.argv[3:] or list(generate.FAMILIES)
 # Each of these storms has shown a model that never recovered.
 REGRESSIONS = {"mnesia": [50], "swim": [4, 10], "sharding": [3, 29], "bank": [7], "status-news": [50, 278]}
+# These read from asynchronous replicas, which lag without any fault.
+READS_REPLICAS = ("read-back", "read-replicas")
 
 
 def report(scenario):
@@ -35,7 +37,8 @@ class Recovery(unittest.TestCase):
             for seed in SEEDS[:20]:
                 with self.subTest(f"tests/storms/generate.py calm {family} {seed}"):
                     run = report(generate.calm(family, seed))
-                    self.assertEqual(run["harm"], [])
+                    allowed = {"reads.stale"} if family in READS_REPLICAS else set()
+                    self.assertEqual({harm["measure"] for harm in run["harm"]} - allowed, set())
                     self.assertEqual(run["outcome"]["outage"], 0)
                     self.assertIn(run["outcome"]["kind"], ["well", "degraded"])
 
