@@ -33,9 +33,10 @@ UserText amount_words(std::uint64_t count) { return both(count_text(static_cast<
 
 /// A cell for each message that is held back. It has no entries unless each message has a label.
 BadgeLine held_cells(const BadgeQueue& queue, const Blueprint& blueprint) {
+  const auto length = static_cast<std::size_t>(queue.length);
   BadgeLine line{.kind = PartKind::set,
                  .label = say(queue.label),
-                 .earlier = queue.length - std::min<std::uint64_t>(queue.length, queue.held.size()),
+                 .earlier = length - std::min(length, queue.held.size()),
                  .keeps_colours = true};
   for (const Parcel& parcel : queue.held) {
     const UserText label = parcel_label(parcel, blueprint);
