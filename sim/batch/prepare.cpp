@@ -14,7 +14,6 @@
 #include "sim/batch/alternatives.hpp"
 #include "sim/batch/scenario_names.hpp"
 #include "sim/batch/sentences.hpp"
-#include "sim/batch/stored_meanings.hpp"
 #include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/version.hpp"
@@ -66,11 +65,18 @@ bool is_recent_measure(const MeasureEntry& entry) {
          (meaning.role == MetricRole::second_writer && meaning.kind == MeasureKind::amount);
 }
 
+/// Release 0.4.0 did not store these. The totals among them cannot declare that.
+bool is_latest_measure(const MeasureEntry& entry) {
+  constexpr std::string_view kLatest[] = {"charges.repeated", "global-name.", "keys.moving-time",
+                                          "unsaved-movements."};
+  return entry.is_new_in_results ||
+         std::ranges::any_of(kLatest, [&](std::string_view name) { return entry.name.starts_with(name); });
+}
+
 /// Moves the measures that earlier releases lacked to the end, and lets an absent value of them mean
 /// "unknown". Parts of a batch from different releases can then be merged.
 void put_recent_last(std::vector<MeasureEntry>& measures) {
-  const auto latest =
-      std::stable_partition(measures.begin(), measures.end(), std::not_fn(storing::is_latest_measure));
+  const auto latest = std::stable_partition(measures.begin(), measures.end(), std::not_fn(is_latest_measure));
   const auto recent = std::stable_partition(measures.begin(), latest, std::not_fn(is_recent_measure));
   for (auto entry = recent; entry != measures.end(); ++entry) entry->is_zero_if_absent = false;
 }

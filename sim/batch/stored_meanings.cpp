@@ -82,14 +82,6 @@ void restore_meanings(bool is_study, std::vector<MeasureEntry>& measures) {
 
 }  // namespace
 
-bool is_latest_measure(const MeasureEntry& entry) {
-  // A total cannot declare that it is new.
-  constexpr std::string_view kLatest[] = {"charges.repeated", "global-name.", "keys.moving-time",
-                                          "unsaved-movements."};
-  return entry.is_new_in_results ||
-         std::ranges::any_of(kLatest, [&](std::string_view name) { return entry.name.starts_with(name); });
-}
-
 void write_meanings(SQLite::Database& db, const std::vector<MeasureEntry>& measures) {
   SQLite::Statement row(db, "INSERT INTO meaning VALUES (?, ?, ?, ?, ?, NULLIF(?, ''), NULLIF(?, ''))");
   for (std::size_t m = 0; m < measures.size(); ++m) {

@@ -7,9 +7,6 @@
 
 namespace netsplit::batch::storing {
 
-/// Whether release 0.4.0 did not store the measure.
-bool is_latest_measure(const MeasureEntry& entry);
-
 void write_meanings(SQLite::Database& db, const std::vector<MeasureEntry>& measures);
 /// `is_study`: netsplit wrote the scenarios of the plan, for a cluster.
 void read_meanings(SQLite::Database& db, bool is_study, std::vector<MeasureEntry>& measures);
