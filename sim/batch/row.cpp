@@ -93,9 +93,13 @@ Row RowMaker::make(Scenario scenario, std::uint64_t seed, const Driver& drive) {
   return run(0, seed, drive);
 }
 
+Row RowMaker::make(Simulation& simulation, const Driver& drive) {
+  configuration_ = ~std::uint64_t{0};
+  sources_.clear();
+  return finish(0, simulation, drive);
+}
+
 Row RowMaker::run(std::uint64_t id, std::uint64_t seed, const Driver& drive) {
-  Row row;
-  row.id = id;
   Problems problems;
   std::shared_ptr<const Blueprint> blueprint;
   if (scenario_) {
@@ -105,13 +109,24 @@ Row RowMaker::run(std::uint64_t id, std::uint64_t seed, const Driver& drive) {
     if (blueprint) before_ = blueprint;
   }
   if (!blueprint) {
+    Row row;
+    row.id = id;
     row.ending = Row::Ending::not_made;
     row.failure = RunFailure{{}, 0, "", seed, problems.to_text(Language::english)};
     return row;
   }
-  std::optional<Simulation> made;
   try {
-    Simulation& simulation = made.emplace(std::move(blueprint));
+    Simulation simulation(std::move(blueprint));
+    return finish(id, simulation, drive);
+  } catch (...) {
+    return broken_row(id, locate_exception(nullptr, seed));
+  }
+}
+
+Row RowMaker::finish(std::uint64_t id, Simulation& simulation, const Driver& drive) {
+  Row row;
+  row.id = id;
+  try {
     drive(simulation);
     if (simulation.state() == Simulation::State::out_of_events) row.ending = Row::Ending::out_of_events;
     if (simulation.state() != Simulation::State::finished) simulation.finish();
@@ -122,7 +137,7 @@ Row RowMaker::run(std::uint64_t id, std::uint64_t seed, const Driver& drive) {
     sample(simulation, row);
     measure_run(simulation, row);
   } catch (...) {
-    return broken_row(id, locate_exception(made ? &*made : nullptr, seed));
+    return broken_row(id, locate_exception(&simulation, simulation.blueprint().seed));
   }
   return row;
 }

@@ -81,9 +81,12 @@ class RowMaker {
   using Driver = std::function<void(Simulation&)>;
   /// Runs a scenario that need not be in the plan, and takes the plan's measures. The row's id is 0.
   Row make(Scenario scenario, std::uint64_t seed, const Driver& drive);
+  /// The same for a simulation that may have begun.
+  Row make(Simulation& simulation, const Driver& drive);
 
  private:
   Row run(std::uint64_t id, std::uint64_t seed, const Driver& drive);
+  Row finish(std::uint64_t id, Simulation& simulation, const Driver& drive);
   void turn_to(std::uint64_t configuration);
   void measure_run(const Simulation& simulation, Row& row);
 

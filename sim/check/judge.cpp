@@ -22,6 +22,15 @@ Judge::Judge(std::shared_ptr<const Expectations> plan)
   if (!plan_->sample_of.empty()) next_sample_ = kStart;
 }
 
+void Judge::replace_plan(std::shared_ptr<const Expectations> plan) {
+  INVARIANT(plan->expectations.size() == states_.size() && plan->watches.size() == followed_.size(),
+            "the new plan has the same expectations");
+  plan_ = std::move(plan);
+  measured_.replace_plan(plan_);
+  faults_.resize(plan_->vocabulary->faults().size());
+  if (started_) find_next_due();
+}
+
 // Time.
 
 void Judge::act_until(const World& world, SimTime next) {

@@ -80,6 +80,10 @@ class Judge {
   Judge() = default;
   explicit Judge(std::shared_ptr<const Expectations> plan);
 
+  /// Goes on with the plan of the same expectations for another timeline and another end. Requires that only
+  /// steps of both timelines have begun.
+  void replace_plan(std::shared_ptr<const Expectations> plan);
+
   /// From now on each witness knows since when what it saw had been so. To be called before the first event.
   /// Every claim that can be is then followed through the run, as that of an `always` is.
   void follow_all() { follows_all_ = true; }

@@ -30,6 +30,9 @@ class Measured {
   Measured() = default;
   explicit Measured(std::shared_ptr<const Expectations> plan);
 
+  /// See Judge::replace_plan().
+  void replace_plan(std::shared_ptr<const Expectations> plan) { plan_ = std::move(plan); }
+
   /// Counting begins: counters start from what they are now.
   void begin(const World& world);
   void count_mark(std::size_t slot) { ++marks_[slot]; }

@@ -15,6 +15,12 @@ Stacks make_stacks(const Blueprint& blueprint) {
   return stacks;
 }
 
+/// Adds an empty receipt for each step that has none.
+void add_receipts(const Blueprint& blueprint, std::vector<Receipt>& receipts) {
+  for (std::size_t f = receipts.size(); f < blueprint.steps.size(); ++f)
+    receipts.emplace_back().fault = FaultId{static_cast<std::uint32_t>(f)};
+}
+
 }  // namespace
 
 RunState::RunState(std::shared_ptr<const Blueprint> made)
@@ -23,13 +29,19 @@ RunState::RunState(std::shared_ptr<const Blueprint> made)
       one_group(blueprint->wiring->groups.size() == 1),
       stacks(make_stacks(*blueprint)),
       nodes(blueprint->scenario.node_count()),
-      judge(blueprint->expectations),
-      receipts(blueprint->steps.size()) {
-  for (std::size_t f = 0; f < receipts.size(); ++f)
-    receipts[f].fault = FaultId{static_cast<std::uint32_t>(f)};
+      judge(blueprint->expectations) {
+  add_receipts(*blueprint, receipts);
   for (const Group& group : blueprint->scenario.groups)
     for (std::uint32_t i = 0; group.size && i < group.count; ++i)
       resize(NodeId{group.first.value + i}, *group.size);
+}
+
+void RunState::replace_blueprint(std::shared_ptr<const Blueprint> other, std::size_t shared) {
+  blueprint = std::move(other);
+  wired = blueprint->wiring.get();
+  judge.replace_plan(blueprint->expectations);
+  receipts.resize(shared);
+  add_receipts(*blueprint, receipts);
 }
 
 void RunState::set_status(NodeId node, NodeStatus status) {

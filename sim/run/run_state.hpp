@@ -40,6 +40,8 @@ struct Transient {
 struct RunState {
   /// Before the first event: all nodes are up, and no protocol has started.
   explicit RunState(std::shared_ptr<const Blueprint> blueprint);
+  /// For Simulation::continue_as(). The receipts of the first `shared` steps stay.
+  void replace_blueprint(std::shared_ptr<const Blueprint> other, std::size_t shared);
 
   std::shared_ptr<const Blueprint> blueprint;
   /// The blueprint's own, which all copies share: each event looks it up several times.

@@ -48,6 +48,10 @@ class Simulation final : public World {
   /// Adds a step to the timeline, to act now: what a hand in a window does. Returns its number; its
   /// moment is ignored, its id and an empty name are given by the simulation.
   FaultId act(Step step, ResolvedStep where);
+  /// Goes on as a run of `other`, with the events and the fingerprint of a whole one. The timelines have
+  /// their first `shared` steps in common. Requires can_share_start(), and a time before the
+  /// end_of_shared_start() of both blueprints (shared_start.hpp).
+  void continue_as(std::shared_ptr<const Blueprint> other, std::size_t shared);
   /// A step of the blueprint, or one that was added by hand.
   const Step& step_of(FaultId fault) const { return run_.step_of(fault); }
   const ResolvedStep& resolved(FaultId fault) const { return run_.resolved(fault); }

@@ -32,11 +32,19 @@ bool is_momentary(const Verb& verb) {
 }  // namespace
 
 void Faults::begin(const RunState& run) {
-  marks_seen_.assign(run.blueprint->steps.size(), 0);
   count_up_time(run);
-  for (const Step& step : run.blueprint->scenario.timeline)
-    if (step.moment.kind == Moment::Kind::at && run.blueprint->steps[step.id.index()].happens)
-      timeline_.plan({.at = run.blueprint->steps[step.id.index()].at, .fault = step.id});
+  plan_steps(run, 0);
+}
+
+void Faults::plan_steps(const RunState& run, std::size_t first) {
+  const Blueprint& blueprint = *run.blueprint;
+  marks_seen_.resize(first);
+  marks_seen_.resize(blueprint.steps.size());
+  timeline_.forget_from(first);
+  for (std::size_t s = first; s < blueprint.steps.size(); ++s)
+    if (const Step& step = blueprint.scenario.timeline[s];
+        step.moment.kind == Moment::Kind::at && blueprint.steps[s].happens)
+      timeline_.plan_from_start(step.id, blueprint.steps[s].at);
 }
 
 void Faults::plan_after(const RunState& run, Moment::Kind kind, FaultId fault, EventId cause) {

@@ -22,6 +22,9 @@ class Faults {
  public:
   /// Schedules the steps that have a fixed time. Call it once, before the first event.
   void begin(const RunState& run);
+  /// Schedules the blueprint's steps from position `first` on, in place of those that were scheduled there.
+  /// Requires that none of these has begun.
+  void plan_steps(const RunState& run, std::size_t first);
 
   /// When the next step is due; kForever if none is.
   SimTime next_time() const { return timeline_.next_time(); }

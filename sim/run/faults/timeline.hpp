@@ -47,8 +47,14 @@ class Timeline {
 
   void plan(DueStep step) {
     step.order = next_order_++;
-    due_.push_back(std::move(step));
-    std::push_heap(due_.begin(), due_.end(), comes_after);
+    push(std::move(step));
+  }
+  /// Plans a step as if before the first event. Such steps keep the order of the file.
+  void plan_from_start(FaultId fault, SimTime at) { push({.at = at, .order = fault.value, .fault = fault}); }
+  /// Removes what the steps from this position on still have to do. O(n).
+  void forget_from(std::size_t first) {
+    std::erase_if(due_, [first](const DueStep& step) { return step.fault.index() >= first; });
+    std::make_heap(due_.begin(), due_.end(), comes_after);
   }
   /// Requires !empty().
   DueStep take() {
@@ -59,6 +65,10 @@ class Timeline {
   }
 
  private:
+  void push(DueStep step) {
+    due_.push_back(std::move(step));
+    std::push_heap(due_.begin(), due_.end(), comes_after);
+  }
   /// Puts the ends of an instant before its beginnings: a fault lasts from its begin, up to and without its
   /// end.
   static bool comes_after(const DueStep& a, const DueStep& b) {
@@ -66,7 +76,8 @@ class Timeline {
   }
 
   std::vector<DueStep> due_;
-  std::uint64_t next_order_ = 1;
+  /// Above the number of any step.
+  std::uint64_t next_order_ = std::uint64_t{1} << 32U;
 };
 
 }  // namespace netsplit
