@@ -66,7 +66,10 @@ inquiry::Means on_threads(const LoadedPrograms& programs, const std::function<bo
     for (std::future<void>& worker : workers) worker.get();
   };
   const auto is_wanted = [go_on](std::uint64_t) { return go_on(); };
-  return {.on_threads = for_each, .go_on = is_wanted, .read_on = is_wanted};
+  return {.jobs = static_cast<unsigned>(threads),
+          .on_threads = for_each,
+          .go_on = is_wanted,
+          .read_on = is_wanted};
 }
 
 }  // namespace netsplit::gui

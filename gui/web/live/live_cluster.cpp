@@ -87,7 +87,7 @@ Json LiveCluster::answer(Json question) try {
   advice::Search* const search = inquiry_ ? inquiry_->search() : nullptr;
   if (search == nullptr) return {{"orders", 0}};
   if (step == "next") {
-    orders_ = search->next();
+    orders_ = search->next(static_cast<unsigned>(question["workers"].integer()));
     if (question["shows"] != Json(true)) return {{"orders", orders_.size()}, {"html", ""}};
     advice::Page page = page_so_far(search->advice(), language_);
     if (const auto& first = search->first_advice(); first && input_.settings.value().unread.empty())
@@ -95,8 +95,10 @@ Json LiveCluster::answer(Json question) try {
     return {{"orders", orders_.size()}, {"html", to_html(page)}};
   }
   const auto order = static_cast<std::size_t>(question["order"].integer());
-  if (step == "try")
-    return {{"result", boost::algorithm::hex(advice::result_bytes(search->run(orders_.at(order))))}};
+  if (step == "try") {
+    const advice::RunResult result = search->run(orders_.at(order));
+    return {{"result", boost::algorithm::hex(advice::result_bytes(result))}, {"runs", result.simulations}};
+  }
   take(order, boost::algorithm::unhex(question["result"].text()));
   return Json::object();
 } catch (const BadInput& error) {

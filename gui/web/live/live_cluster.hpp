@@ -19,9 +19,9 @@ class LiveCluster {
   /// - read: one of "paths", "values" and "system". Answers with {"fields"}, and with the {"values"} of
   /// settings files. A scenario file gives {"scenario": true}.
   /// - begin: {"flags"}. Answers with {"asks"} if the number of members is missing.
-  /// - next: {"orders"} is the number of runs to make now. With {"shows": true}, {"html"} has the matrix so
-  /// far.
-  /// - try: {"order"} gives {"result"}. take: {"order", "result"}.
+  /// - next: {"workers"} gives the number of {"orders"} to carry out now. With {"shows": true}, {"html"} has
+  /// the matrix so far.
+  /// - try: {"order"} gives {"result", "runs"}. take: {"order", "result"}.
   /// - conclude: {"html", "file", "warnings"}, the {"runs"} without a cell, and the values that were
   /// {"assumed"} for empty fields. It can be repeated.
   ///

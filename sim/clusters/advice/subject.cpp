@@ -40,9 +40,9 @@ std::string Subject::slowing_key(const Candidate&) const { return ""; }
 
 std::optional<double> Subject::tolerated(FaultKind, const Candidate&, const Study&) const { return {}; }
 
-std::shared_ptr<const std::vector<bool>> Subject::consult(Scenario&, std::span<const Scenario> rivals,
-                                                          std::uint64_t) const {
-  return std::make_shared<const std::vector<bool>>(rivals.size());
+std::shared_ptr<std::vector<bool>> Subject::consult(Scenario&, std::span<const Scenario> rivals,
+                                                    std::uint64_t) const {
+  return std::make_shared<std::vector<bool>>(rivals.size());
 }
 
 }  // namespace netsplit::advice

@@ -223,8 +223,8 @@ class Subject {
   virtual Duration quiet_time(const Blueprint& blueprint) const = 0;
   /// Changes `own` so that its run also asks the strategies of the rivals, which differ from it in nothing
   /// else. After the run, the result says by rival whether it has always decided alike.
-  virtual std::shared_ptr<const std::vector<bool>> consult(Scenario& own, std::span<const Scenario> rivals,
-                                                           std::uint64_t seed) const;
+  virtual std::shared_ptr<std::vector<bool>> consult(Scenario& own, std::span<const Scenario> rivals,
+                                                     std::uint64_t seed) const;
 
  private:
   Profile profile_;

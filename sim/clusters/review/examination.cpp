@@ -70,7 +70,8 @@ Risk risk_of(const Examination& examination, const advice::Risk& found) {
 
 /// Returns false if a run did not finish.
 bool run_on_threads(advice::Search& search, const ReviewOptions& options, std::uint64_t earlier) {
-  for (std::vector<advice::RunOrder> orders = search.next(); !orders.empty(); orders = search.next()) {
+  for (std::vector<advice::RunOrder> orders = search.next(options.jobs); !orders.empty();
+       orders = search.next(options.jobs)) {
     std::vector<advice::RunResult> results(orders.size());
     options.on_threads(orders.size(), [&](std::size_t o) { results[o] = search.run(orders[o]); });
     options.progress(earlier + search.advice().search_runs);

@@ -94,7 +94,7 @@ struct Review {
 using ForEach = std::function<void(std::size_t count, const std::function<void(std::size_t)>& task)>;
 
 struct ReviewOptions {
-  /// So many child processes make the runs, unless `on_threads` is set. A program with threads must not fork.
+  /// The number of child processes, or of the threads of `on_threads`. A program with threads must not fork.
   unsigned jobs = 1;
   ForEach on_threads{};
   /// Gets the number of runs so far. It can throw to cancel the review.

@@ -1,9 +1,8 @@
 // The workers of one report. gui/web/live/live_cluster.hpp has their questions.
 
-import { engineAddress } from "../shared/engine_script.js";
+import { engineAddress, workerCount } from "../shared/engine_script.js";
 import { languageCode, pick, text } from "../shared/site_texts.js";
 
-const MOST_WORKERS = 8;
 /** @type {Promise<string> | null} */
 let workerAddress = null;
 
@@ -46,13 +45,13 @@ export class Crew {
    * @param {(html: string) => void} show gets the matrix so far
    */
   async search(cluster, show) {
-    const first = await this.first;
-    let round = await first({ step: "next", shows: true }), runs = 0;
+    const first = await this.first, workers = workerCount();
+    let round = await first({ step: "next", workers, shows: true }), runs = 0;
     if (!round.orders) return;
     show(round.html);
-    const others = await Promise.all(Array.from({ length: Math.min(navigator.hardwareConcurrency || 2, MOST_WORKERS) - 1 }, async () => {
+    const others = await Promise.all(Array.from({ length: workers - 1 }, async () => {
       const ask = await this.hire();
-      for (const step of ["read", "begin", "next"]) await ask({ ...cluster, step });
+      for (const step of ["read", "begin", "next"]) await ask({ ...cluster, step, workers });
       return ask;
     }));
     const crew = [first, ...others];
@@ -61,13 +60,14 @@ export class Crew {
       let next = 0;
       await Promise.all(crew.map(async (ask) => {
         for (let order = next++; order < round.orders; order = next++) {
-          results[order] = (await ask({ step: "try", order })).result;
-          this.counted(++runs);
+          const answer = await ask({ step: "try", order });
+          results[order] = answer.result;
+          this.counted((runs += answer.runs));
         }
       }));
       [round] = await Promise.all(crew.map(async (ask) => {
         for (const [order, result] of results.entries()) await ask({ step: "take", order, result });
-        return ask({ step: "next", shows: ask === first });
+        return ask({ step: "next", workers, shows: ask === first });
       }));
       show(round.html);
     }

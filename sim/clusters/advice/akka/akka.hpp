@@ -42,8 +42,8 @@ class Akka final : public Subject {
   std::vector<std::string> measures(const Study& study) const override;
   Outcome outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const override;
   Duration quiet_time(const Blueprint& blueprint) const override;
-  std::shared_ptr<const std::vector<bool>> consult(Scenario& own, std::span<const Scenario> rivals,
-                                                   std::uint64_t seed) const override;
+  std::shared_ptr<std::vector<bool>> consult(Scenario& own, std::span<const Scenario> rivals,
+                                             std::uint64_t seed) const override;
 };
 
 /// The ending of a run with a singleton, whose clients reach all members. `left` of them were not downed.

@@ -154,8 +154,8 @@ Duration Akka::quiet_time(const Blueprint& blueprint) const {
   return quiet;
 }
 
-std::shared_ptr<const std::vector<bool>> Akka::consult(Scenario& own, std::span<const Scenario> rivals,
-                                                       std::uint64_t seed) const {
+std::shared_ptr<std::vector<bool>> Akka::consult(Scenario& own, std::span<const Scenario> rivals,
+                                                 std::uint64_t seed) const {
   auto agrees = std::make_shared<std::vector<bool>>(rivals.size(), true);
   for (std::size_t g = 0; g < own.groups.size() && !rivals.empty(); ++g)
     for (std::size_t layer = 0; layer < own.groups[g].stack.size(); ++layer) {

@@ -10,18 +10,27 @@
 
 namespace netsplit::advice {
 
-/// One trial and one seed, under settings that differ only in their strategy.
-struct RunOrder {
+/// One trial, under settings that differ only in their strategy.
+struct TrialOrder {
   TrialIndex trial{};
-  std::uint64_t seed = 1;
   /// Each is a list of values for --set.
   std::vector<std::vector<std::string>> settings{};
   /// The run does not end early, so its measures are those of a batch.
   bool is_whole = false;
 };
 
+/// Trials that share their calm start. They have one seed and one calm_start_of(). Their settings differ only
+/// in the length of the fault.
+struct RunOrder {
+  std::uint64_t seed = 1;
+  std::vector<TrialOrder> trials{};
+
+  /// The settings of all trials together.
+  std::size_t rows() const;
+};
+
 struct RunResult {
-  /// By setting. Settings that have shared a run have equal rows.
+  /// By trial, and within a trial by setting. Settings that have shared a run have equal rows.
   std::vector<batch::Row> rows{};
   std::uint64_t simulations = 0, events = 0;
 
@@ -30,6 +39,9 @@ struct RunResult {
 
 inline constexpr Text kUnfinishedRuns{"some runs with these settings did not finish",
                                       "algunas ejecuciones con estos ajustes no terminaron"};
+
+/// Returns the parts of a trial's scenario that decide its run until the fault, as a text to compare.
+std::string calm_start_of(const Json& scenario, const Trial& trial);
 
 RunResult carry_out(const RunOrder& order, const batch::Prepared& prepared, const Study& study,
                     const Registry& registry);

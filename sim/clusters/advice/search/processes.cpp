@@ -19,7 +19,7 @@ RunResult result_in(std::string_view text, const RunOrder& order) {
   ByteReader bytes(text);
   bytes.get(result.simulations);
   bytes.get(result.events);
-  for (std::string row; result.rows.size() < order.settings.size();) {
+  for (std::string row; result.rows.size() < order.rows();) {
     bytes.get(row);
     result.rows.push_back(batch::row_of(row));
   }
@@ -27,7 +27,7 @@ RunResult result_in(std::string_view text, const RunOrder& order) {
 }
 
 bool run_search(Search& search, unsigned jobs, const std::function<bool(std::uint64_t)>& go_on) {
-  for (std::vector<RunOrder> orders = search.next(); !orders.empty(); orders = search.next()) {
+  for (std::vector<RunOrder> orders = search.next(jobs); !orders.empty(); orders = search.next(jobs)) {
     Workers workers(0, orders.size(), jobs,
                     [&](std::uint64_t o, const Workers&) { return result_bytes(search.run(orders[o])); });
     for (bool more = true; more;) {

@@ -1,6 +1,7 @@
 #include "sim/clusters/advice/search/run_cache.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "sim/base/invariant.hpp"
 #include "sim/clusters/advice/risks.hpp"
@@ -8,6 +9,14 @@
 #include "sim/clusters/advice/trials.hpp"
 
 namespace netsplit::advice {
+namespace {
+
+/// A longer order saves little more, and delays the progress line.
+constexpr std::size_t kMostTrialsInOrder = 32;
+/// With fewer orders, a worker waits long for the others at the end of a round.
+constexpr std::size_t kOrdersPerWorker = 2;
+
+}  // namespace
 
 RunCache::RunCache(Study study, const batch::Prepared& prepared, const Registry& registry,
                    const GridRuns& grid)
@@ -18,7 +27,10 @@ RunCache::RunCache(Study study, const batch::Prepared& prepared, const Registry&
       rows_(advice_.rows.size(), {RunsByTrial(advice_.study.trials.size())}),
       trials_(advice_.study.faults.size()) {
   advice_.is_searched = true;
+  std::map<std::string, std::size_t> starts;
   for (const TrialIndex t : advice_.study.trials.ids()) {
+    std::string start = calm_start_of(prepared.scenarios[t.index()].tree, advice_.study.trials[t]);
+    calm_starts_.push_back(starts.emplace(std::move(start), starts.size()).first->second);
     trials_[advice_.study.trials[t].fault].push_back(t);
     for (const RowIndex r : grid.ids()) {
       rows_[r].runs[t] = grid[r][t];
@@ -146,6 +158,12 @@ std::optional<std::vector<Outcome>> RunCache::probe(RowIndex row, const std::vec
   return runs;
 }
 
+std::vector<std::string> RunCache::lasting_sets(const RunKey& key) const {
+  if (key.lasts_ns == 0) return {};
+  return lasting(prepared_.scenarios[key.trial.index()].tree, study().fault_of(key.trial),
+                 Duration{key.lasts_ns});
+}
+
 std::uint64_t RunCache::number_run(const RunKey& key, RowIndex row) {
   const Candidate& candidate = advice_.rows[row].candidate;
   Overrides overrides{prepared_.plan.seeds.first + key.seed, {}, ""};
@@ -157,28 +175,49 @@ std::uint64_t RunCache::number_run(const RunKey& key, RowIndex row) {
     if (key.seed < seeds() && key.lasts_ns == 0) return configuration * seeds() + key.seed;
     overrides.sets = prepared_.configurations[configuration].overrides.sets;
   }
-  if (key.lasts_ns != 0)
-    std::ranges::copy(lasting(prepared_.scenarios[key.trial.index()].tree, study().fault_of(key.trial),
-                              Duration{key.lasts_ns}),
-                      std::back_inserter(overrides.sets));
+  std::ranges::copy(lasting_sets(key), std::back_inserter(overrides.sets));
   advice_.further.push_back({key.trial, std::move(overrides)});
   return prepared_.rows() + advice_.further.size() - 1;
 }
 
-std::vector<RunOrder> RunCache::orders(bool keeps_rows) {
-  std::vector<RunOrder> orders;
-  ordered_.clear();
+std::vector<RunCache::Family> RunCache::take_missing(bool keeps_rows) {
+  std::vector<Family> families;
   for (const auto& [key, row] : std::exchange(missing_, {})) {
     const std::uint64_t run = number_run(key, row);
     const bool is_kept = keeps_rows && run < prepared_.rows();
-    RunKey before = ordered_.empty() ? key : ordered_.back().back().key;
+    RunKey before = families.empty() ? key : families.back().back().key;
     before.sets = key.sets;
-    if (orders.empty() || before != key || is_kept || orders.back().is_whole) {
-      orders.push_back({key.trial, prepared_.plan.seeds.first + key.seed, {}, is_kept});
+    if (families.empty() || before != key || is_kept || families.back().back().is_kept)
+      families.emplace_back();
+    families.back().push_back({key, run, is_kept});
+  }
+  return families;
+}
+
+std::vector<RunOrder> RunCache::orders(bool keeps_rows, unsigned workers) {
+  const std::vector<Family> families = take_missing(keeps_rows);
+  const std::size_t most_trials = std::clamp<std::size_t>(
+      families.size() / (kOrdersPerWorker * std::max(workers, 1U)), 1, kMostTrialsInOrder);
+  std::vector<RunOrder> orders;
+  ordered_.clear();
+  // The last order of each calm start, seed and list of settings.
+  std::map<std::tuple<std::size_t, std::size_t, std::vector<std::vector<std::string>>>, std::size_t> open;
+  for (const Family& family : families) {
+    const RunKey& key = family.front().key;
+    TrialOrder trial{key.trial, {}, family.front().is_kept};
+    for (const Ordered& one : family)
+      trial.settings.push_back(source_of({.run = one.run}, advice_, prepared_).overrides.sets);
+    auto calm_settings = trial.settings;
+    for (std::vector<std::string>& sets : calm_settings) sets.resize(sets.size() - lasting_sets(key).size());
+    const auto [order, is_new] =
+        open.emplace(std::tuple(calm_starts_[key.trial], key.seed, std::move(calm_settings)), orders.size());
+    if (is_new || orders[order->second].trials.size() == most_trials) {
+      order->second = orders.size();
+      orders.push_back({prepared_.plan.seeds.first + key.seed});
       ordered_.emplace_back();
     }
-    orders.back().settings.push_back(source_of({.run = run}, advice_, prepared_).overrides.sets);
-    ordered_.back().push_back({key, run, is_kept});
+    orders[order->second].trials.push_back(std::move(trial));
+    std::ranges::copy(family, std::back_inserter(ordered_[order->second]));
   }
   return orders;
 }

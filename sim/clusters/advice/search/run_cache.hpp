@@ -55,8 +55,8 @@ class RunCache {
   std::uint64_t revision() const { return revision_; }
 
   /// Hands out the missing runs. `keeps_rows`: those of the plan are whole and unshared, and go into
-  /// plan_rows().
-  std::vector<RunOrder> orders(bool keeps_rows);
+  /// plan_rows(). Runs with one calm start share an order, as far as `workers` then still have enough orders.
+  std::vector<RunOrder> orders(bool keeps_rows, unsigned workers);
   /// `order` is a position in the last orders(). Requires rows that have finished.
   void take(std::size_t order, const RunResult& result);
   const std::vector<batch::Row>& plan_rows() const { return plan_rows_; }
@@ -84,11 +84,17 @@ class RunCache {
     bool is_kept = false;
   };
 
+  /// The runs of one TrialOrder.
+  using Family = std::vector<Ordered>;
+
+  std::vector<Family> take_missing(bool keeps_rows);
   std::size_t conditions(RowIndex row) const;
   std::vector<std::string> sets_of(const Settings& settings, TrialIndex trial) const;
   RunKey key_of(RowIndex row, TrialIndex trial);
   /// `number` counts through the conditions first, and then through the seeds. Null if the run is missing.
   const Outcome* find(RowIndex row, TrialIndex trial, std::size_t number, Duration lasts);
+  /// The last values of the run's --set. They change only the fault, and the length of the scenario.
+  std::vector<std::string> lasting_sets(const RunKey& key) const;
   std::uint64_t number_run(const RunKey& key, RowIndex row);
 
   const batch::Prepared& prepared_;
@@ -98,6 +104,8 @@ class RunCache {
   IdVector<RowIndex, RowRuns> rows_;
   IdVector<FaultIndex, std::vector<TrialIndex>> trials_;
   std::map<std::vector<std::string>, std::size_t> known_sets_;
+  /// Trials with the same calm_start_of() have the same number.
+  IdVector<TrialIndex, std::size_t> calm_starts_;
   std::map<RunKey, Outcome> results_;
   /// With the first row that has asked for each.
   std::map<RunKey, RowIndex> missing_;

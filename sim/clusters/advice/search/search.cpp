@@ -65,9 +65,9 @@ Search::Search(Study study, const batch::Prepared& prepared, const Registry& reg
   if (!only_compares_) cache_.advice().usual = cache_.add(options.defaults);
 }
 
-std::vector<RunOrder> Search::next() {
+std::vector<RunOrder> Search::next(unsigned workers) {
   while (stage_ != Stage::done)
-    if (!advance()) return cache_.orders(keeps_rows_);
+    if (!advance()) return cache_.orders(keeps_rows_, workers);
   return {};
 }
 

@@ -29,7 +29,8 @@ class Search {
          const SearchOptions& options);
 
   /// Returns the runs to make now, in any order. Requires the results of the previous call. Empty at the end.
-  std::vector<RunOrder> next();
+  /// There are enough orders to keep `workers` busy. The results do not depend on that number.
+  std::vector<RunOrder> next(unsigned workers);
   /// Makes one of them. It changes nothing, so any thread or a forked process can call it.
   RunResult run(const RunOrder& order) const {
     return carry_out(order, prepared_, cache_.study(), registry_);
