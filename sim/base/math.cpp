@@ -126,11 +126,9 @@ double upper_tail(double z) {
   return 0.5 * exp_of_pair(a + b, (a - (a + b)) + b) * mills(z);
 }
 
-template <std::size_t N>
-double horner(const double (&coefficients)[N], double x) {
-  double sum = coefficients[0];
-  for (std::size_t i = 1; i < N; ++i) sum = sum * x + coefficients[i];
-  return sum;
+/// A polynomial of degree 7, the highest power first. As a loop, it would take twice the instructions.
+double horner(const double (&c)[8], double x) {
+  return ((((((c[0] * x + c[1]) * x + c[2]) * x + c[3]) * x + c[4]) * x + c[5]) * x + c[6]) * x + c[7];
 }
 
 }  // namespace

@@ -274,11 +274,12 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
     if (metric.kind == MetricInfo::Kind::gauge &&
         metric.of == static_cast<std::size_t>(MessageCounter::false_suspicions))
       continue;
-    const bool asked_for = is_asked_for(metric.name, plan, wanted);
+    // It searches all names, and few metrics need the answer.
+    const auto is_asked = [&] { return is_asked_for(metric.name, plan, wanted); };
     // Older results files lack these metrics, and their batches must still continue.
     const bool is_recent = metric.name == "cost.hourly" || metric.kind == MetricInfo::Kind::not_ok;
     const bool is_slow = metric.at_end_only() && metric.role == MetricRole::none;
-    if ((is_slow || is_recent) && !asked_for) continue;
+    if ((is_slow || is_recent) && !is_asked()) continue;
     const Better better = direction(metric, plan);
     const MeasureMeaning meaning = meaning_of(metric, *plan.vocabulary);
     if (!metric.is_distribution()) {
@@ -291,13 +292,14 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
                          Statistic::mean,
                          {metric.name, metric.type, metric.unit, always_known, better, owned(metric.help),
                           metric.spanish, metric.harm, meaning,
-                          metric.at_end_only() && metric.role == MetricRole::anomalies && !asked_for}});
+                          metric.at_end_only() && metric.role == MetricRole::anomalies && !is_asked()}});
       continue;
     }
     const bool is_of_network = metric.kind == MetricInfo::Kind::measure &&
                                metric.of <= static_cast<std::size_t>(NetworkMeasure::cpu_wait);
+    const bool has_only_mean = is_of_network && !is_asked();
     for (const auto& [statistic, name, spanish] : kStatistics) {
-      if (is_of_network && !asked_for && statistic != Statistic::mean) continue;
+      if (has_only_mean && statistic != Statistic::mean) continue;
       sources.push_back(
           {MeasureSource::Kind::statistic,
            m,
