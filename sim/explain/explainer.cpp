@@ -52,7 +52,8 @@ class Explainer::Runs {
   Runs(std::shared_ptr<const Blueprint> blueprint, const ExplainerOptions& options)
       : options_(options),
         run_(std::move(blueprint), options.finds_reasons,
-             options.finds_reasons ? StoryLimits{} : StoryLimits{.rows = 0}) {
+             {.rows = options.finds_reasons ? StoryLimits{}.rows : 0,
+              .thins_spreads = options.thins_spreads}) {
     for (const Bookmark& bookmark : simulation().blueprint().scenario.bookmarks)
       if (options.finds_reasons && !bookmark.tables.empty()) stops_.push_back(&bookmark);
     std::stable_sort(stops_.begin(), stops_.end(),

@@ -34,6 +34,8 @@ struct ExplainerOptions {
   std::size_t expectations = std::numeric_limits<std::size_t>::max();
   /// False: an explanation tries no other settings.
   bool finds_remedies = true;
+  /// As in StoryLimits.
+  bool thins_spreads = false;
 };
 
 /// Owns a run, and keeps the results of its repetitions. Use it from one thread.

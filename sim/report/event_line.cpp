@@ -25,6 +25,7 @@ constexpr Text kTheyWerePaused{"they were paused", "estaban en pausa"};
 constexpr Text kTheyWereAbsent{"they were absent", "estaban ausentes"};
 constexpr Text kAboutSoLong{"about {}", "unos {}"};
 constexpr Text kEitherReason{"{0} or, in other cases, {1}", "{0} o, en otros casos, {1}"};
+constexpr Text kSoManyNodes{"{} nodes", "{} nodos"};
 constexpr Text kInEachCase{"{} (per node)", "{} (por nodo)"};
 
 /// Nodes that a sentence names.
@@ -217,9 +218,11 @@ class LineWords {
     return peers.size() == 1 ? Value::text(blueprint_.node_name(peers[0])) : Value::set(peers);
   }
 
-  /// "a, b and c"; of more than kMostNamed the first ones.
+  /// "a, b and c"; of more than kMostNamed the first ones. Many nodes are only counted.
   std::string list_subjects(const NodeSet& nodes, Language language) const {
     if (nodes.size() <= kMostNamed) return list_names(nodes, blueprint_, language);
+    if (nodes.size() > MarkSpread::kFewNodes)
+      return format(language, kSoManyNodes, count_text(static_cast<std::int64_t>(nodes.size())));
     std::string text;
     for (std::size_t i = 0; i < kMostNamed; ++i) text += name_in_list(nodes[i], blueprint_, language) + ", ";
     return text + "…";

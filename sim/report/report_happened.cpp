@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <span>
 #include <tuple>
 
 #include "sim/base/say.hpp"
@@ -12,6 +13,7 @@
 #include "sim/causes/silence_text.hpp"
 #include "sim/report/event_line.hpp"
 #include "sim/report/report.hpp"
+#include "sim/report/spread_line.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/setup/supporting.hpp"
 #include "sim/run/setup/trace_names.hpp"
@@ -25,6 +27,8 @@ namespace {
 constexpr Text kHappenedRepeats{"{0} (every {1}, {2} times)", "{0} (cada {1}, {2} veces)"};
 /// A command with more repetitions is traffic, and has one line for all of them.
 constexpr std::uint32_t kMostToldRepetitions = 25;
+/// A pause of so many times close_in_time() separates the forerunners of a spread from its line.
+constexpr int kSpreadPause = 3;
 constexpr Text kHappenedFor{"for {}", "durante {}"};
 constexpr Text kChurnCrash{"{} is down", "{} está caído"};
 constexpr Text kHappenedEnds{"{} ends", "{}: fin"};
@@ -82,10 +86,12 @@ class Grouping {
       }
       add_churn_until(time);
     };
+    const std::vector<const MarkSpread*> spreads = spreads_by_mark();
     for (std::uint32_t i = 0; i < marks.size(); ++i) {
       next_mark_ = i;
       add_faults_until(marks[i].time);
-      add_mark(i);
+      if (spreads[i] == nullptr) add_mark(i);
+      else if (i == main_part(*spreads[i]).front()) add_spread(*spreads[i]);
     }
     next_mark_ = static_cast<std::uint32_t>(marks.size());
     add_faults_until(kForever);
@@ -116,6 +122,40 @@ class Grouping {
            (next_mark_ <= moment.trigger || marks[next_mark_].event == marks[moment.trigger].event);
   }
 
+  /// Returns the kept marks of a spread without its forerunners. These keep their own lines, so that the line
+  /// of the spread does not stand before its cause.
+  std::span<const std::uint32_t> main_part(const MarkSpread& spread) const {
+    const auto time_of = [&](std::size_t k) { return story_.marks()[spread.kept[k]].time; };
+    std::size_t first = 0;
+    for (std::size_t k = 1; k < std::min<std::size_t>(spread.kept.size(), MarkSpread::kFewNodes); ++k)
+      if (time_of(k) - time_of(k - 1) > kSpreadPause * near_) first = k;
+    return {spread.kept.data() + first, spread.kept.size() - first};
+  }
+
+  /// By position of the mark: the spread whose line stands for it, or null.
+  std::vector<const MarkSpread*> spreads_by_mark() const {
+    std::vector<const MarkSpread*> spreads(story_.marks().size());
+    if (each_mark_) return spreads;
+    for (const MarkSpread* const spread : story_.spreads().wide()) {
+      if (spread->kept.empty()) continue;
+      // An ordinary line can name several peers, and can give the reason of marks that come at once.
+      const bool is_sudden = spread->last - story_.marks()[spread->kept.front()].time <= near_;
+      if (is_sudden && story_.has_detail() && spread->kept.size() == spread->nodes) continue;
+      for (const std::uint32_t mark : main_part(*spread)) spreads[mark] = spread;
+    }
+    return spreads;
+  }
+
+  void add_spread(const MarkSpread& spread) {
+    const std::span<const std::uint32_t> part = main_part(spread);
+    const std::vector<std::uint32_t> marks(part.begin(), part.end());
+    NodeSet nodes;
+    for (const std::uint32_t mark : marks) nodes.push_back(story_.marks()[mark].node);
+    std::sort(nodes.begin(), nodes.end());
+    add_line(info_of(story_.marks()[marks.front()], blueprint_), marks, nodes);
+    word_spread(spread, story_, blueprint_, as_it_comes_, happened_.back().what);
+  }
+
   Key key_of(const ToldMark& mark) const {
     const MarkInfo& info = info_of(mark, blueprint_);
     const std::size_t peer = peer_field(info);
@@ -124,9 +164,8 @@ class Grouping {
       if (i == peer) continue;
       const auto& field = mark.fields[i];
       // A field that names the node itself may select another sentence.
-      const bool selects =
-          field.value.word == blueprint_.node_name(mark.node) &&
-          info.says.en.find("{" + std::string(field.name) + "=node:") != std::string_view::npos;
+      const bool selects = field.value.word == blueprint_.node_name(mark.node) &&
+                           has_gap(info.says, std::string(field.name) + "=node");
       if (selects || has_gap(info.says, field.name))
         rest += words_of(field.value, blueprint_, Language::english) + "\n";
     }

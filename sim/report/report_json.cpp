@@ -187,7 +187,7 @@ Json json_of(const RunReport::Happening& h) {
             {"kind", json_word(h.kind)},
             {"name", h.key},
             {"nodes", h.nodes},
-            {"marks", h.marks.size()},
+            {"marks", h.marks.size() + h.marks_unkept},
             {"until", ns(h.time + h.lasts)},
             {"says", json_of(h.says)},
             {"because", json_of(h.because)},

@@ -306,8 +306,9 @@ class Page {
       out_.wrapped("  " + in(sentence::happened_overflow, count(overflow)), 2);
     else if (events().empty()) out_.line("  " + in(sentence::happened_nothing), Ink::dim);
     if (left != 0) out_.line("  " + in(sentence::happened_more, left), Ink::dim);
-    if (report_.marks_unkept != 0)
-      out_.line("  " + in(sentence::happened_unkept, count(report_.marks_unkept)), Ink::dim);
+    std::uint64_t uncounted = report_.marks_unkept;
+    for (const RunReport::Happening& line : events()) uncounted -= line.marks_unkept;
+    if (uncounted != 0) out_.line("  " + in(sentence::happened_unkept, count(uncounted)), Ink::dim);
   }
 
   void happening(const RunReport::Happening& h) {

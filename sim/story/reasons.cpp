@@ -105,7 +105,10 @@ FaultId restart_repeated_by(const Story& story, const ToldMark& mark) {
 
 void Story::add_mark(const Record& r) {
   ++marks_told_;
-  if (marks_.size() >= limits_.marks) return;
+  MarkSpread* const spread = spreads_.add(r);
+  const bool is_thinned = spread != nullptr && spread->is_wide() && limits_.thins_spreads && !detail_;
+  if (is_thinned || marks_.size() >= limits_.marks) return;
+  if (spread != nullptr) spread->kept.push_back(static_cast<std::uint32_t>(marks_.size()));
   ToldMark mark{.time = r.time,
                 .event = event_,
                 .node = r.node,

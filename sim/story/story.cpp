@@ -55,6 +55,7 @@ Story::Story(const Simulation& simulation, const StoryLimits& limits)
       detail_(simulation.blueprint().scenario.node_count() <= limits.nodes_in_detail),
       messages_(limits.messages),
       lanes_(simulation, limits.nodes_with_lanes),
+      spreads_(simulation.blueprint()),
       operations_(simulation.blueprint().scenario.groups.size()) {
   if (detail_) usage_ = std::make_shared<causes::UsageLog>(simulation);
   if (detail_ && limits.rows != 0 && !simulation.blueprint().scenario.expectations.empty())
@@ -78,6 +79,12 @@ void Story::on(const causes::Note& note) {
 }
 
 void Story::on(const Record& r) {
+  // Nearly all records of a large run are of these kinds. It keeps only their delays and bytes.
+  if (!detail_ && !lanes_.watches() && lanes_.properties() == 0) {
+    if (r.kind == RecordKind::timer) return;
+    if (r.kind == RecordKind::sent) return send(r);
+    if (r.kind == RecordKind::delivered) return hear(r);
+  }
   if (causes_) causes_->on(r, static_cast<std::uint32_t>(marks_.size()));
   if (usage_) usage_->on(r);
   lanes_.on(r);

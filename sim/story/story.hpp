@@ -20,6 +20,7 @@
 #include "sim/story/absence.hpp"
 #include "sim/story/delay_histogram.hpp"
 #include "sim/story/lane_log.hpp"
+#include "sim/story/mark_spreads.hpp"
 #include "sim/story/message_log.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/record.hpp"
@@ -54,6 +55,9 @@ struct StoryLimits {
   /// The cause graph keeps this many rows of 56 bytes, from that time on. 0: no graph.
   std::size_t rows = 500'000;
   SimTime rows_from{};
+  /// Without detail, keeps only the first marks of a MarkSpread. That is enough for the text of a report. It
+  /// is not enough to compare two runs, and it changes the positions of later marks.
+  bool thins_spreads = false;
 };
 
 /// Why a mark came about: what its event was, as far as one step back.
@@ -157,6 +161,7 @@ class Story final : public Observer, private causes::Listener {
   const std::vector<ToldMark>& marks() const { return marks_; }
   /// Marks there were, kept or not.
   std::uint64_t marks_told() const { return marks_told_; }
+  const MarkSpreads& spreads() const { return spreads_; }
   const std::vector<FaultMoment>& moments() const { return moments_; }
   const std::vector<Trouble>& troubles() const { return troubles_; }
   /// In the order of RetransmissionWait::seen.
@@ -300,6 +305,7 @@ class Story final : public Observer, private causes::Listener {
 
   std::vector<ToldMark> marks_;
   std::uint64_t marks_told_ = 0;
+  MarkSpreads spreads_;
   std::vector<FaultMoment> moments_;
   std::vector<Trouble> troubles_;
   std::vector<RetransmissionWait> backoffs_;

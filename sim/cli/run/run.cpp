@@ -113,7 +113,7 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   Explainer explainer(!has_text         ? blueprint
                       : terminal.colour ? with_marked_names(*blueprint)
                                         : with_quoted_names(*blueprint),
-                      {.finds_reasons = has_story});
+                      {.finds_reasons = has_story, .thins_spreads = has_text && !is_verbose(arguments)});
   RunFiles files(arguments, explainer.simulation(), terminal.language);
   if (!files.observers().empty()) explainer.observe(files.observers());
   int signal = run_to_end(explainer, terminal);
