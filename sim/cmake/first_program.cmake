@@ -3,11 +3,6 @@
 
 set(NETSPLIT_FIRST_FAMILIES basic CACHE STRING "The families of sim/cmake/families.txt that netsplit_first has")
 
-list(TRANSFORM shipped_protocols REPLACE ".+" "protocols/\\0/\\0.hpp" OUTPUT_VARIABLE headers)
-execute_process(COMMAND awk -f cmake/protocol_names.awk ${headers} WORKING_DIRECTORY "${CMAKE_CURRENT_SOURCE_DIR}"
-                OUTPUT_VARIABLE protocol_names COMMAND_ERROR_IS_FATAL ANY)
-string(REGEX REPLACE "[^ ]+ ([^\n]+)\n" "\\1;" protocol_names "${protocol_names}")
-
 # add_first_program(TARGET family…)
 function(add_first_program target)
   set(wanted basic)
@@ -24,9 +19,9 @@ function(add_first_program target)
   endforeach()
   list(SORT protocols)
   set(left_out "")
-  foreach(protocol name IN ZIP_LISTS shipped_protocols protocol_names)
+  foreach(protocol IN LISTS shipped_protocols)
     if(NOT protocol IN_LIST protocols)
-      list(APPEND left_out ${name})
+      list(APPEND left_out ${${protocol}_protocol_name})
     endif()
   endforeach()
   set(registry "${generated}/${target}_registry.cpp")

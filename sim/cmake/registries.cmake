@@ -3,6 +3,7 @@
 
 # write_registry(FILE protocol… [OWN protocol…] [LEFT_OUT name…]): make_registry() of these protocols, named as their folders are. A program
 # that has only a part of the protocols knows the names of those that are left out.
+# If the variable FOLDER_protocol_name has a protocol's name, the registry describes that protocol only at its first use.
 function(write_registry file)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "OWN;LEFT_OUT")
   set(declarations "")
@@ -12,7 +13,11 @@ function(write_registry file)
   endforeach()
   foreach(protocol IN LISTS arg_UNPARSED_ARGUMENTS)
     string(APPEND declarations "ProtocolInfo ${protocol}();\n")
-    string(APPEND additions "  registry.add(protocols::${protocol}());\n")
+    if(DEFINED ${protocol}_protocol_name)
+      string(APPEND additions "  registry.add_lazily(\"${${protocol}_protocol_name}\", protocols::${protocol});\n")
+    else()
+      string(APPEND additions "  registry.add(protocols::${protocol}());\n")
+    endif()
   endforeach()
   foreach(protocol IN LISTS arg_OWN)
     string(APPEND declarations "ProtocolInfo ${protocol}();\n")

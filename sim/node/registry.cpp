@@ -22,6 +22,16 @@ bool has_subject(const ProtocolInfo& protocol, const MainResult& result) {
   return has_name(protocol.marks, result.of) && has_name(protocol.observations, result.field);
 }
 
+std::shared_ptr<const ProtocolInfo> checked_protocol(ProtocolInfo info) {
+  constexpr Text kNoSubject{
+      "the main_result of {0} names \"{1}\". Check that name, the kind and the field against what {0} declares",
+      "el main_result de {0} nombra \"{1}\". Compruebe que {0} declara ese nombre con ese tipo, y también el campo"};
+  if (info.main_result && !has_subject(info, *info.main_result))
+    throw CheckFailed(say(kNoSubject, info.name, info.main_result->of));
+  causes::check_settings(info);
+  return std::make_shared<const ProtocolInfo>(std::move(info));
+}
+
 }  // namespace
 
 FieldInfo::FieldInfo() = default;
@@ -38,23 +48,35 @@ ProtocolInfo& ProtocolInfo::operator=(const ProtocolInfo& other) { return *this 
 ProtocolInfo& ProtocolInfo::operator=(ProtocolInfo&&) noexcept = default;
 ProtocolInfo::~ProtocolInfo() = default;
 
-void Registry::add(ProtocolInfo info) {
-  constexpr Text kNoSubject{
-      "the main_result of {0} names \"{1}\". Check that name, the kind and the field against what {0} declares",
-      "el main_result de {0} nombra \"{1}\". Compruebe que {0} declara ese nombre con ese tipo, y también el campo"};
-  if (info.main_result && !has_subject(info, *info.main_result))
-    throw CheckFailed(say(kNoSubject, info.name, info.main_result->of));
-  causes::check_settings(info);
-  protocols_.push_back(std::make_shared<const ProtocolInfo>(std::move(info)));
+void Registry::add(ProtocolInfo info) { protocols_.push_back(checked_protocol(std::move(info))); }
+
+void Registry::add_lazily(std::string name, ProtocolInfo (*describe)()) {
+  lazy_.push_back({std::move(name), describe, protocols_.size()});
+  protocols_.emplace_back();
+}
+
+const std::shared_ptr<const ProtocolInfo>& Registry::described(const Lazy& lazy) const {
+  std::shared_ptr<const ProtocolInfo>& protocol = protocols_[lazy.position];
+  if (!protocol) protocol = checked_protocol(lazy.describe());
+  INVARIANT(protocol->name == lazy.name, "the build has read the name that the protocol declares");
+  return protocol;
+}
+
+void Registry::end_laziness() {
+  const std::lock_guard lock(*lock_);
+  for (const Lazy& lazy : lazy_) described(lazy);
+  lazy_.clear();
 }
 
 void Registry::add_own(ProtocolInfo info) {
+  end_laziness();
   std::erase_if(protocols_, [&](const auto& protocol) { return protocol->name == info.name; });
   add(std::move(info));
 }
 
 void Registry::add_programs(const LoadedPrograms& programs) {
   for (const LoadedProgram& program : programs) {
+    end_laziness();
     std::erase_if(programs_, [&](const LoadedProgram& known) { return known.name == program.name; });
     programs_.push_back(program);
     for (auto& protocol : protocols_)
@@ -80,14 +102,19 @@ std::string program_flags(const LoadedPrograms& programs) {
 void Registry::leave_out(std::string name) { left_out_.push_back(std::move(name)); }
 
 std::shared_ptr<const ProtocolInfo> Registry::find(std::string_view name) const {
+  const std::lock_guard lock(*lock_);
+  for (const Lazy& lazy : lazy_)
+    if (lazy.name == name) return described(lazy);
   for (const auto& protocol : protocols_)
-    if (protocol->name == name) return protocol;
+    if (protocol && protocol->name == name) return protocol;
   if (std::find(left_out_.begin(), left_out_.end(), name) != left_out_.end()) throw ProtocolLeftOut{};
   return nullptr;
 }
 
 const std::vector<std::shared_ptr<const ProtocolInfo>>& Registry::all() const {
   if (!left_out_.empty()) throw ProtocolLeftOut{};
+  const std::lock_guard lock(*lock_);
+  for (const Lazy& lazy : lazy_) described(lazy);
   return protocols_;
 }
 
@@ -104,7 +131,11 @@ Registry::Protocols Registry::called(std::string_view word) const {
 std::vector<std::string> Registry::names() const {
   std::vector<std::string> names = left_out_;
   names.reserve(left_out_.size() + protocols_.size());
-  for (const auto& protocol : protocols_) names.push_back(protocol->name);
+  const std::lock_guard lock(*lock_);
+  for (const auto& protocol : protocols_)
+    if (protocol) names.push_back(protocol->name);
+  for (const Lazy& lazy : lazy_)
+    if (!protocols_[lazy.position]) names.push_back(lazy.name);
   std::sort(names.begin(), names.end());
   return names;
 }

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -244,6 +245,9 @@ class Registry {
   using Protocols = std::vector<std::shared_ptr<const ProtocolInfo>>;
 
   void add(ProtocolInfo info);
+  /// Calls `describe` only when the protocol is first asked for. A run then touches the code and the
+  /// declarations of its own protocols alone. Requires the name that `describe` gives.
+  void add_lazily(std::string name, ProtocolInfo (*describe)());
   /// Adds a user's protocol. It replaces a shipped one of the same name.
   void add_own(ProtocolInfo info);
   /// Each program's protocol replaces the protocol of its name.
@@ -264,7 +268,22 @@ class Registry {
   bool is_complete() const { return left_out_.empty(); }
 
  private:
-  std::vector<std::shared_ptr<const ProtocolInfo>> protocols_;
+  struct Lazy {
+    std::string name;
+    ProtocolInfo (*describe)();
+    /// In `protocols_`.
+    std::size_t position;
+  };
+  /// Requires the lock.
+  const std::shared_ptr<const ProtocolInfo>& described(const Lazy& lazy) const;
+  /// Describes all protocols, so that entries of `protocols_` may be replaced or removed.
+  void end_laziness();
+
+  /// An entry is null until its Lazy is described.
+  mutable Protocols protocols_;
+  std::vector<Lazy> lazy_;
+  /// Several threads may read one registry.
+  std::shared_ptr<std::mutex> lock_ = std::make_shared<std::mutex>();
   std::vector<std::string> left_out_;
   LoadedPrograms programs_;
 };
