@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "gui/model/edit/setup.hpp"
+#include "sim/base/bytes.hpp"
 #include "sim/base/say.hpp"
 #include "sim/words/words.hpp"
 
@@ -27,6 +28,16 @@ std::shared_ptr<const Blueprint> study_blueprint(const Draft& draft, const std::
   auto blueprint = draft.with({.seed = seed}).blueprint(problems);
   if (!blueprint) throw BadInput("--values", say(kStudyRefused, shown(value), first_reason(problems)));
   return blueprint;
+}
+
+/// Visits the members of a figure that travel between workers.
+void each_part(auto& figure, const auto& visit) {
+  visit(figure.column.name);
+  visit(figure.column.title.en);
+  visit(figure.column.title.es);
+  visit(figure.column.kind);
+  visit(figure.column.unit);
+  visit(figure.value);
 }
 
 }  // namespace
@@ -85,16 +96,25 @@ std::vector<SeedStudy::Figure> SeedStudy::figures_of(const Simulation& run) {
   return figures;
 }
 
-void SeedStudy::work(const GoOn& go_on) {
-  while (done() < total()) {
-    const std::size_t row = done() % values_.size();
-    Simulation run(study_blueprint(drafts_[row], values_[row], 1 + done() / values_.size()));
-    run.run();
-    if (run.state() != Simulation::State::finished)
-      throw BadInput("--values", say(kStudyRefused, shown(values_[row]), say(kStudyUnfinished)));
-    runs_.push_back(figures_of(run));
-    if (!go_on()) return;
-  }
+std::string SeedStudy::run(std::size_t number) const {
+  INVARIANT(number < total(), "a study has a run for each value and seed");
+  const std::size_t row = number % values_.size();
+  Simulation simulation(study_blueprint(drafts_[row], values_[row], 1 + number / values_.size()));
+  if (simulation.run() != Simulation::State::finished)
+    throw BadInput("--values", say(kStudyRefused, shown(values_[row]), say(kStudyUnfinished)));
+  const std::vector<Figure> figures = figures_of(simulation);
+  ByteWriter bytes;
+  bytes.put(figures.size());
+  for (const Figure& figure : figures) each_part(figure, [&](const auto& part) { bytes.put(part); });
+  return bytes.take();
+}
+
+void SeedStudy::take(std::string_view figures) {
+  INVARIANT(done() < total(), "a study takes each run once");
+  ByteReader bytes(figures);
+  std::size_t count = 0;
+  bytes.get(count);
+  for (Figure& figure : runs_.emplace_back(count)) each_part(figure, [&](auto& part) { bytes.get(part); });
 }
 
 std::vector<StudyColumn> SeedStudy::columns() const {

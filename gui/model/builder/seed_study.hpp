@@ -7,6 +7,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "gui/model/builder/endings.hpp"
@@ -35,8 +36,11 @@ class SeedStudy {
   /// Throws BadInput if the scenario refuses a value, or if there are too many values or seeds.
   SeedStudy(const Draft& draft, const Field& setting, std::vector<std::string> values, std::size_t seeds);
 
-  /// Makes at least one of the remaining runs. Throws BadInput if a run cannot finish.
-  void work(const GoOn& go_on);
+  /// Makes a run, and returns its figures as bytes. Requires number < total(). Throws BadInput if the run
+  /// cannot finish.
+  std::string run(std::size_t number) const;
+  /// Adds the figures of run number done(). They may come from an equal study in another worker.
+  void take(std::string_view figures);
   std::size_t done() const { return runs_.size(); }
   std::size_t total() const { return values_.size() * seeds_; }
   const std::vector<std::string>& values() const { return values_; }

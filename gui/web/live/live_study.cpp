@@ -2,6 +2,7 @@
 
 #include <fmt/ranges.h>
 
+#include <boost/algorithm/hex.hpp>
 #include <stdexcept>
 
 #include "gui/model/builder/compared_settings.hpp"
@@ -45,8 +46,13 @@ std::string study_answer(const Json& question, std::optional<builder::SeedStudy>
     study.emplace(asked.draft, setting_in(question, asked.draft.settled_tree(), asked.blueprint), *values,
                   parse_number<std::size_t>(text_in(question, "seeds")).value_or(0));
   }
-  study->work(for_one_slice());
   PageJson out;
+  if (const Json* const run = question.find("run")) {
+    const std::string figures = study->run(static_cast<std::size_t>(run->integer()));
+    return out.open('{').key("figures").text(boost::algorithm::hex(figures)).close('}').take();
+  }
+  if (const Json* const figures = question.find("figures"))
+    for (const Json& one : figures->items()) study->take(boost::algorithm::unhex(one.text()));
   out.open('{').key("done").number(static_cast<std::int64_t>(study->done()));
   out.key("total").number(static_cast<std::int64_t>(study->total())).key("values").open('[');
   for (const std::string& value : study->values()) out.text(value);

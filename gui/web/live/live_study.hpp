@@ -10,8 +10,9 @@ namespace netsplit::gui {
 
 /// Takes a scenario. Answers with its {"settings"}.
 std::string settings_answer(const Json& question);
-/// A scenario with a "setting", its "values" as typed, and "seeds" begins a study. A question without them
-/// continues it. Answers with {"done", "total", "values", "columns"}.
+/// A scenario with a "setting", its "values" as typed, and "seeds" begins a study. Then {"run"} makes the run
+/// of that number, and answers with its {"figures"}. A list of {"figures"} adds the next runs, from any
+/// worker. The first and the last of these questions answer with {"done", "total", "values", "columns"}.
 std::string study_answer(const Json& question, std::optional<builder::SeedStudy>& study);
 
 /// The field of the question's "setting".

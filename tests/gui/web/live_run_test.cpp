@@ -224,6 +224,17 @@ TEST_CASE("the result of a run with invariants counts and explains only what the
   CHECK(why.at("/steps/0/at")->integer() == 20'000'000);
 }
 
+/// Two workers share the runs, as in a page. The first one collects them.
+Json finished_study(LiveRun& first, const Json& question) {
+  LiveRun second;
+  Json table = answer_of(first, question), figures = Json::array();
+  REQUIRE(table.find("total") != nullptr);
+  REQUIRE(answer_of(second, question) == table);
+  for (std::int64_t run = 0; run < table["total"].integer(); ++run)
+    figures.push(answer_of(run % 2 == 0 ? first : second, {{"ask", "study"}, {"run", run}})["figures"]);
+  return answer_of(first, {{"ask", "study"}, {"figures", figures}});
+}
+
 TEST_CASE("a study's share of failed requests follows the length of the outage") {
   LiveRun run;
   Json question{{"ask", "study"},
@@ -234,9 +245,8 @@ TEST_CASE("a study's share of failed requests follows the length of the outage")
   question.add("text", R"({"length": "100500ms", "nodes": {"app": {"stack": [{"server": {"service": "1us"}}]},
     "u": {"stack": [{"load": {"targets": "app", "arrivals": "steady", "rate": "10/s", "patience": "50ms"}}]}},
     "timeline": [{"at": "20s", "crash": "app", "for": "1s"}]})");
-  Json answer = answer_of(run, question);
-  REQUIRE(answer.find("done") != nullptr);
-  while (answer["done"].integer() < 6) answer = answer_of(run, {{"ask", "study"}});
+  const Json answer = finished_study(run, question);
+  CHECK(answer.find("done")->integer() == 6);
   CHECK(std::abs(std::stod(answer.at("/columns/0/cells/0/0")->text()) - 10) < 0.5);
   CHECK(std::abs(std::stod(answer.at("/columns/0/cells/1/0")->text()) - 40) < 0.5);
   for (const char* wrong : {"10", "", "1s..13s step 1s"})
@@ -255,10 +265,7 @@ TEST_CASE("a study does not let a run without a result look good") {
                R"({"length": "10s", "nodes": {"shop": {"stack": ["bulk"]}, "ana": {"stack": ["bulk"]}},
     "network": {"delay": "1s"}, "expect": [{"finally": "max(bulk.delay) < 5s"}],
     "timeline": [{"at": "1s", "do": "bulk.send", "on": "shop", "to": "ana", "size": "1kB"}]})");
-  Json answer = answer_of(run, question);
-  REQUIRE(answer.find("done") != nullptr);
-  while (answer["done"].integer() < 4) answer = answer_of(run, {{"ask", "study"}});
-  const std::string text = to_json_text(answer);
+  const std::string text = to_json_text(finished_study(run, question));
   CHECK(text.find("with 20s, no run has measured it") != std::string::npos);
   CHECK(text.find("untested expectation: 0 % with 1s, and 100 % with 20s") != std::string::npos);
 }

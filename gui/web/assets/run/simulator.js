@@ -22,6 +22,22 @@ class Simulator {
     this.since = 0;
     /** @type {Promise<boolean> | null} Until it has run what the page shows, which came recorded. */
     this.prepared = null;
+    /** @type {Simulator[]} They share its work, and stop with it. */
+    this.helpers = [];
+  }
+
+  /**
+   * @param {number} count
+   * @returns {Simulator[]} itself and new helpers, `count` in all
+   */
+  team(count) {
+    this.dismissHelpers();
+    this.helpers = Array.from({ length: count - 1 }, () => new Simulator(() => {}));
+    return [this, ...this.helpers];
+  }
+
+  dismissHelpers() {
+    for (const helper of this.helpers.splice(0)) helper.stop();
   }
 
   async start() {
@@ -56,11 +72,12 @@ class Simulator {
     this.prepared = this.starting = null;
     for (const answered of this.waiting.splice(0)) answered(answer);
     this.waiting = [];
+    this.dismissHelpers();
     this.follow(-1);
   }
 
   cancel() {
-    if (this.waiting.length) this.stop();
+    if (this.waiting.length || this.helpers.length) this.stop();
   }
 }
 

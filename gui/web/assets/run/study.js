@@ -11,6 +11,7 @@ import { savePicture } from "./pictures.js";
 import { resultPart } from "./results.js";
 import { ask, batchEngine } from "./simulator.js";
 import { spoken } from "./story.js";
+import { makeStudyRuns } from "./study_runs.js";
 import { showTab } from "./tabs.js";
 /** @typedef {import("./live.js").Made} Made */
 
@@ -92,14 +93,11 @@ async function runStudy() {
   showStudyResult();
   status.textContent = text("running");
   const values = element("study-values").value.trim().replace(/,?\s*\n\s*/g, ", ");
-  let answer = await batchEngine.ask({ ask: "study", ...of, setting: setting.name, values, seeds: element("study-seeds").value });
-  while (answer.columns) {
-    study.result = { ...answer, of, setting };
-    status.textContent = text("runsDone", answer.done, answer.total);
+  const answer = await makeStudyRuns({ ...of, setting: setting.name, values, seeds: element("study-seeds").value }, (table) => {
+    study.result = { ...table, of, setting };
+    status.textContent = text("runsDone", table.done, table.total);
     showStudyResult();
-    if (answer.done === answer.total) break;
-    answer = await batchEngine.ask({ ask: "study" });
-  }
+  });
   showBusy(false);
   if (answer.problems || answer.trouble) status.replaceChildren(made("b", "bad", pick(answer.problems || answer.trouble)));
   else if (answer.isStopped) status.prepend(text("stopped") + " ");
