@@ -15,9 +15,8 @@
 
 namespace netsplit::hunt {
 
-/// The faults that are varied: splits (also one way, and with a node between), nodes that stand still, nodes
-/// that crash. A Variation takes the first three, and a Storm does the others. `commands` lets it repeat
-/// commands.
+/// The faults that a hunt draws. A Variation moves the scenario's own splits, pauses and crashes. A Storm
+/// adds faults of the next five kinds, and with `commands` it also repeats the scenario's commands.
 enum class Kind : std::uint8_t {
   split,
   pause,
