@@ -22,7 +22,7 @@ struct Gossiper : Broadcasting {
   static constexpr MainResult main_result{
       .kind = MainResult::Kind::spread,
       .of = "learns",
-      .says = {"all know after {}", "todos enterados tras {}"},
+      .says = {"all running nodes know after {}", "todos los nodos activos se enteran en {}"},
       .otherwise = {"not all nodes know", "no se enteran todos los nodos"},
       .field = "news-digest"};
   static constexpr Guarantee guarantees[] = {
