@@ -221,7 +221,7 @@ class LineWords {
   /// "a, b and c"; of more than kMostNamed the first ones. Many nodes are only counted.
   std::string list_subjects(const NodeSet& nodes, Language language) const {
     if (nodes.size() <= kMostNamed) return list_names(nodes, blueprint_, language);
-    if (nodes.size() > MarkSpread::kFewNodes)
+    if (nodes.size() > MarkSpread::kMostListed && blueprint_.scenario.node_count() > MarkSpread::kFewNodes)
       return format(language, kSoManyNodes, count_text(static_cast<std::int64_t>(nodes.size())));
     std::string text;
     for (std::size_t i = 0; i < kMostNamed; ++i) text += name_in_list(nodes[i], blueprint_, language) + ", ";

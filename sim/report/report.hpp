@@ -161,7 +161,8 @@ struct RunReport {
     Duration lasts{0};
     /// Only supporting groups take part.
     bool is_supporting = false;
-    /// Further marks that the line counts. Only the line of a MarkSpread can have some.
+    /// The line stands for a MarkSpread. Only such a line can count further marks than those in `marks`.
+    bool is_spread = false;
     std::uint64_t marks_unkept = 0;
     bool is_fault() const { return kind != Kind::mark; }
     WhySubject subject() const { return is_fault() ? WhySubject(fault) : MarkLine{marks}; }

@@ -127,7 +127,9 @@ class Grouping {
   std::span<const std::uint32_t> main_part(const MarkSpread& spread) const {
     const auto time_of = [&](std::size_t k) { return story_.marks()[spread.kept[k]].time; };
     std::size_t first = 0;
-    for (std::size_t k = 1; k < std::min<std::size_t>(spread.kept.size(), MarkSpread::kFewNodes); ++k)
+    const auto most = std::min<std::size_t>(
+        {spread.kept.size(), MarkSpread::kFewNodes, spread.nodes - MarkSpread::kMostListed});
+    for (std::size_t k = 1; k < most; ++k)
       if (time_of(k) - time_of(k - 1) > kSpreadPause * near_) first = k;
     return {spread.kept.data() + first, spread.kept.size() - first};
   }

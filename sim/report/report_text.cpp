@@ -260,7 +260,7 @@ class Page {
     const bool skips_routine =
         !options_.verbose && incident != events().end() && events().size() > kMostHappenings;
     for (const auto& h : events()) {
-      const bool is_first = !h.is_fault() && kinds.insert(h.title.en).second;
+      const bool is_first = !h.is_fault() && (kinds.insert(h.title.en).second || h.is_spread);
       if (skips_routine && &h < &*incident && !h.is_fault()) {
         told.push_back(is_first);
         shown += is_first ? 1 : 0;

@@ -6,8 +6,9 @@
 
 namespace netsplit {
 
-/// Sets `says`, `lasts` and `marks_unkept` of a line whose `marks` are the last kept ones of the spread. With
-/// `as_it_comes`, it also adds the shares to `so_far`. It clears a reason that was read from only some marks.
+/// Sets the sentence, the count and the span of a line whose `marks` are the last kept ones of the spread.
+/// With `as_it_comes`, it also adds the shares to `so_far`. It clears a reason that was read from only some
+/// marks.
 void word_spread(const MarkSpread& spread, const Story& story, const Blueprint& blueprint, bool as_it_comes,
                  RunReport::Happening& line);
 

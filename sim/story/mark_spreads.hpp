@@ -16,8 +16,10 @@
 namespace netsplit {
 
 struct MarkSpread {
-  /// Up to this number of nodes, a report lists the marks with their nodes.
+  /// A layer on at most this many nodes has no spreads. A story keeps at least this many marks of a spread.
   static constexpr std::uint32_t kFewNodes = 100;
+  /// Up to this number of nodes, a report lists the marks of a spread with their nodes.
+  static constexpr std::uint32_t kMostListed = 20;
   static constexpr std::array<std::uint32_t, 4> kPercents{10, 50, 90, 99};
 
   /// The nodes that have the mark's layer, and those of them that have made the mark.
@@ -28,7 +30,7 @@ struct MarkSpread {
   /// The positions in Story::marks() of the marks that the story has kept. They are the earliest ones.
   std::vector<std::uint32_t> kept{};
 
-  bool is_wide() const { return nodes > kFewNodes; }
+  bool is_wide() const { return nodes > kMostListed; }
 };
 
 class MarkSpreads {

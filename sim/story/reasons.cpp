@@ -106,7 +106,8 @@ FaultId restart_repeated_by(const Story& story, const ToldMark& mark) {
 void Story::add_mark(const Record& r) {
   ++marks_told_;
   MarkSpread* const spread = spreads_.add(r);
-  const bool is_thinned = spread != nullptr && spread->is_wide() && limits_.thins_spreads && !detail_;
+  const bool is_thinned =
+      spread != nullptr && spread->nodes > MarkSpread::kFewNodes && limits_.thins_spreads && !detail_;
   if (is_thinned || marks_.size() >= limits_.marks) return;
   if (spread != nullptr) spread->kept.push_back(static_cast<std::uint32_t>(marks_.size()));
   ToldMark mark{.time = r.time,
