@@ -89,8 +89,8 @@ embed_script(run_page_script
   shared/language run/data shared/elements shared/files shared/answer_file shared/engine_script shared/unpacking shared/links
   shared/canvas run/symbols run/message_kinds run/scene run/map run/badges run/lanes run/time_bar run/quiz run/answers
   run/kept_answers run/question run/story run/lists run/legends run/screen_reader run/simulator run/live run/address run/tools
-  run/setup run/why shared/progress run/lesson_page run/build run/form run/handles run/study_runs run/study run/outcome shared/editor
-  run/source run/scene_lines run/fault_menu run/tabs shared/markup run/results run/chart run/pictures run/run_page)
+  run/setup run/why shared/progress run/lesson_page run/build run/form run/handles shared/worker_count run/study_runs run/study
+  run/outcome shared/editor run/source run/scene_lines run/fault_menu run/tabs shared/markup run/results run/chart run/pictures run/run_page)
 
 # The list of the scenarios in a folder.
 embed_text(course_markup course/course.html)
@@ -109,7 +109,7 @@ embed_text(app_markup app/app.html)
 embed_text(app_style app/app.css)
 embed_script(app_script
   shared/elements shared/site_texts shared/files shared/canvas shared/cards shared/engine_script shared/unpacking shared/links
-  app/crew app/dropped app/app)
+  shared/worker_count app/crew app/dropped app/app)
 
 # The page on which students solve labs.
 embed_text(labs_markup labs/labs.html)

@@ -1,7 +1,8 @@
 // The workers of one report. gui/web/live/live_cluster.hpp has their questions.
 
-import { engineAddress, workerCount } from "../shared/engine_script.js";
+import { engineAddress } from "../shared/engine_script.js";
 import { languageCode, pick, text } from "../shared/site_texts.js";
+import { workerCount } from "../shared/worker_count.js";
 
 /** @type {Promise<string> | null} */
 let workerAddress = null;

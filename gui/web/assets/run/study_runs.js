@@ -1,6 +1,6 @@
 // Makes the runs of the tab Compare on all cores. gui/web/live/live_study.hpp has the questions.
 
-import { workerCount } from "../shared/engine_script.js";
+import { workerCount } from "../shared/worker_count.js";
 import { batchEngine } from "./simulator.js";
 
 /** The least time between two tables. Unit: milliseconds. */

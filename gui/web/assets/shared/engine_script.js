@@ -9,12 +9,6 @@ const engineScript = /** @type {HTMLScriptElement} */ (document.getElementById("
 /// Whether the page can run anything by itself: the simulator has exceptions of WebAssembly.
 export const hasEngine = () => engineScript !== null && typeof WebAssembly === "object" && "Tag" in WebAssembly;
 
-/** Each worker has a simulator of its own in memory. */
-const MOST_WORKERS = 8;
-
-/** The workers that share many runs: one for each core. */
-export const workerCount = () => Math.min(navigator.hardwareConcurrency || 2, MOST_WORKERS);
-
 /** @returns {Promise<string>} an address from which a worker can be made */
 export async function engineAddress() {
   const address = engineScript.dataset.address;
