@@ -134,7 +134,7 @@ class Grouping {
     return {spread.kept.data() + first, spread.kept.size() - first};
   }
 
-  /// By position of the mark: the spread whose line stands for it, or null.
+  /// By position of the mark: the spread whose line includes the mark, or null.
   std::vector<const MarkSpread*> spreads_by_mark() const {
     std::vector<const MarkSpread*> spreads(story_.marks().size());
     if (each_mark_) return spreads;
