@@ -405,7 +405,7 @@ std::variant<std::vector<std::string>, TextError> names_in(std::string_view text
       last = pieces.take();
       if (auto error = bad_name(last)) return *error;
     }
-    const auto runs = last.offset == first.offset ? std::vector<NameRun>{{NameKey::of(first.text), 1}}
+    const auto runs = last.offset == first.offset ? std::vector(1, NameRun{NameKey::of(first.text), 1})
                                                   : name_range(first.text, last.text);
     if (!runs) {
       return TextError{first.offset, say(kNodesNotARange, first.text, last.text), say(kNodesNotARangeHint)};

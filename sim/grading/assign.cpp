@@ -120,8 +120,8 @@ std::vector<std::optional<std::size_t>> find_students(const Key& key, const std:
     if (const auto known = found.emplace_back(roster.with_number(one.participant))) {
       const std::string& name = key.students[*known].person.name;
       // With anonymous submissions, the name is "Participant 417".
-      if (!course::Roster({Person{name}}).find(one, course::Likeness::rotated) &&
-          !name.ends_with(one.participant))
+      const course::Roster listed({Person{name}});
+      if (!listed.find(one, course::Likeness::rotated) && !name.ends_with(one.participant))
         throw BadInput("--students", say(kOtherName, one.participant, shown(one.name), shown(name)),
                        say(kOtherNameHint));
     }

@@ -58,7 +58,7 @@ TEST_CASE("a copy taken at any event continues to the same end, and leaves the o
   auto straight = busy(3).simulation();
   straight.run();
   auto walker = busy(3).simulation();
-  for (int step = 0; walker.state() == Simulation::State::running; ++step) {
+  while (walker.state() == Simulation::State::running) {
     auto copy = walker;
     copy.run();
     REQUIRE(copy.fingerprint() == straight.fingerprint());

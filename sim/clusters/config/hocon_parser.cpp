@@ -227,8 +227,9 @@ class HoconParser {
 
   std::vector<Piece> element() {
     const Assignment row{kUnnamed + fmt::to_string(++all_.values) + kKeyEnd, {}, here_, all_.rows.size()};
-    const std::vector<Piece> pieces = value(row);
-    return pieces.empty() ? std::vector<Piece>{{Piece::Kind::required, row.path}} : pieces;
+    std::vector<Piece> pieces = value(row);
+    if (pieces.empty()) pieces.push_back({Piece::Kind::required, row.path});
+    return pieces;
   }
 
   /// Returns the pieces of a value. Objects merge, so a value with an object becomes one assignment for each

@@ -140,7 +140,8 @@ logs::Sides sides_of(const Explanation& explanation, const Incident& incident) {
       first.these.size() <= others.size() ? std::pair(first.these, others) : std::pair(others, first.these);
   if (fewer.size() < 2 || first.those.empty()) {
     const NodeSet& rest = first.those.empty() ? others : more;
-    return rest.size() > 2 ? logs::Sides{{rest, kOtherMembers, true}} : logs::Sides{};
+    if (rest.size() <= 2) return {};
+    return logs::Sides{{rest, kOtherMembers, true}};
   }
   if (fewer.size() == more.size()) return lettered({fewer, more});
   return {{fewer, kSmallerSide}, {more, kLargerSide}};

@@ -14,7 +14,8 @@ const System& system_of(const config::Product& product) {
 }
 
 const System& system_of(const logs::Logs& logs) {
-  const System& system = system_of(config::Product{logs.family});
+  const config::Product product{logs.family};
+  const System& system = system_of(product);
   return logs.is_classic && &system == &akka_system() ? classic_akka_system() : system;
 }
 

@@ -69,7 +69,7 @@ struct ThrowsInt {
 };
 struct PastVector {
   static constexpr std::string_view name = "past-vector";
-  static void make(auto& ctx) { std::vector<int>(3).at(ctx.peers().size() + 7); }
+  static void make(auto& ctx) { (void)std::vector<int>(3).at(ctx.peers().size() + 7); }
 };
 struct NullPointer {
   static constexpr std::string_view name = "null-pointer";

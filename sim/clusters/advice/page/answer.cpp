@@ -88,7 +88,8 @@ class AnswerMaker {
   }
 
   void add_opening() {
-    page_.verdict = present_ ? verdict_.spans : std::vector<Page::Span>{{words_.headline()}};
+    if (present_) page_.verdict = verdict_.spans;
+    else page_.verdict = {Page::Span{words_.headline()}};
     const bool is_safe = present_ && verdict_.faults.empty() && !differs();
     page_.leads = {as_paragraph({verdict_.reasons, is_safe ? words_.lost_writes(advice_.focus) : ""})};
     if (!rules_of(study_).has_resolver) return;
