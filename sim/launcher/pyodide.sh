@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Fetches Pyodide's npm package, unless the folder has it already. Usage: pyodide.sh FOLDER
 set -euo pipefail
-version=0.29.3 checksum=924f3167d6bf5e553bda392615eaa82edd82a9cffc32a1cc49853a926b148c5c
+version=314.0.8 checksum=9a52704e0ae5b07aaacb8e4fed9f1658e8024694a078695ea45ac79dee4cefcb
 mkdir -p -- "$1"
 cd -- "$1"
 [[ ! -f $checksum ]] || exit 0

@@ -20,8 +20,8 @@ export const python = {
  * @param {{pyodide: string, files: Record<string, string>, seed: number, isSpanish: boolean}} order
  */
 export async function runLab(simulator, { pyodide, files, seed, isSpanish }) {
-  globalThis["importScripts"](pyodide + "pyodide.js");
-  const interpreter = await globalThis["loadPyodide"]({ indexURL: pyodide, env: { NETSPLIT_MODULES: ".", PYTHONHASHSEED: "0" } });
+  const { loadPyodide } = await import(pyodide + "pyodide.mjs");
+  const interpreter = await loadPyodide({ indexURL: pyodide, env: { NETSPLIT_MODULES: ".", PYTHONHASHSEED: "0" } });
   for (const [name, text] of Object.entries(files)) for (const { FS } of [simulator, interpreter]) FS.writeFile(name, text);
   python.kind = interpreter.pyimport("netsplit_browser").Process;
   simulator._netsplit_lab(seed, isSpanish);

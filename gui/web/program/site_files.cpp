@@ -49,12 +49,12 @@ void make_folder(const fs::path& folder) {
 
 gui::NamedTexts pyodide_files() {
   constexpr Text kNoPyodide{
-      "this needs Pyodide. Run `npm install pyodide@0.29.3`, and set NETSPLIT_PYODIDE to node_modules/pyodide",
-      "hace falta Pyodide. Ejecute `npm install pyodide@0.29.3` y ponga node_modules/pyodide en NETSPLIT_PYODIDE"};
+      "this needs Pyodide. Run `npm install pyodide@314.0.8`, and set NETSPLIT_PYODIDE to node_modules/pyodide",
+      "hace falta Pyodide. Ejecute `npm install pyodide@314.0.8` y ponga node_modules/pyodide en NETSPLIT_PYODIDE"};
   const char* const folder = std::getenv("NETSPLIT_PYODIDE");
   gui::NamedTexts files;
   // package.json names the licence and the address of the sources.
-  for (const std::string name : {"pyodide.js", "pyodide.asm.js", "pyodide.asm.wasm", "pyodide-lock.json",
+  for (const std::string name : {"pyodide.mjs", "pyodide.asm.mjs", "pyodide.asm.wasm", "pyodide-lock.json",
                                  "python_stdlib.zip", "package.json"}) {
     if (std::error_code none; folder == nullptr || !fs::is_regular_file(fs::path(folder) / name, none))
       throw BadInput("--python", say(kNoPyodide));

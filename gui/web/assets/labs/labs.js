@@ -96,7 +96,8 @@ async function startLab() {
   if (!address || location.protocol === "file:") return finishLab({ verdict: [text(address ? "needsServer" : "noPython")] });
   element("stop").disabled = false;
   followLab({ phase: "running", line: text("starting") });
-  bench.worker = new Worker(address);
+  // Pyodide refuses a classic worker.
+  bench.worker = new Worker(address, { type: "module" });
   bench.worker.onerror = ({ message }) => finishLab({ verdict: [text("noPython"), message] });
   bench.worker.onmessage = ({ data }) => {
     const news = JSON.parse(data);

@@ -113,7 +113,7 @@ let task = null;
 const foreign = [], asked = [];
 const other = http.createServer((request, response) => response.end(String(foreign.push(request.url))));
 const server = http.createServer(async (request, response) => {
-  const type = { ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" }[path.extname(request.url)] ?? "text/html";
+  const type = { ".js": "text/javascript", ".mjs": "text/javascript", ".css": "text/css", ".wasm": "application/wasm" }[path.extname(request.url)] ?? "text/html";
   response.setHeader("Content-Type", type.startsWith("text") ? type + "; charset=utf-8" : type);
   if (request.url === "/") return response.end('<link rel="icon" href="data:,"><body><script src="drive.js"></script>');
   if (request.url === "/drive.js")
