@@ -1,7 +1,11 @@
 # The command line of netsplit, with its scenarios, web lessons, Python and Elixir. docs/docker.md explains the use.
 FROM debian:13 AS build
 # With git, the program records its commit in every result. ./netsplit installs the other packages.
-RUN apt-get update && apt-get install -y --no-install-recommends git
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+# Debian 13 has older versions of g++, CMake and Node.js than netsplit needs.
+COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
+COPY sim/install/toolchain.sh /usr/local/bin/
+RUN toolchain.sh
 WORKDIR /netsplit
 COPY . .
 # The number of compilers that run at once. Default: as many as the cores and the memory allow.

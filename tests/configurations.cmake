@@ -15,18 +15,19 @@ function(declare_golden name group preset)
                PROPERTIES FIXTURES_REQUIRED ${preset})
 endfunction()
 
-# CI's build has small units and uses g++. It sees neither a name clash in a user's large units nor the limits of clang++.
+# CI's build has small units and uses g++. It sees neither a name clash in a user's large units nor the limits of Debian's default
+# clang++, with which emscripten compiles the simulator for browsers.
 declare_test(large_units slow FOLDER toolchains NEEDS clang window COMMAND "${tests}/toolchains/large_units.sh" "${build_root}/large-units"
              PROPERTIES COST 100)
 
 # This build is optimised by g++. The sanitized one is not optimised, and is built by clang++. The group `compilers` has the
 # other two combinations.
-declare_build(asan sanitizers "clang;libclang-rt-dev" netsplit fuzzers)
+declare_build(asan sanitizers "clang-22;libclang-rt-22-dev" netsplit fuzzers)
 # The sanitizers make a run about a hundred times slower, so they replay samples. `autoscaler` and `pod` have no short scenario.
 declare_golden(asan.golden sanitizers asan NETSPLIT_GOLDEN_SAMPLE=60000 NETSPLIT_GOLDEN_ALSO=scenarios/lessons/autoscaler.json)
 declare_golden(asan.variants sanitizers asan NETSPLIT_GOLDEN_SEEDS=1 NETSPLIT_GOLDEN_EVENTS=60000)
 
-declare_build(clang compilers clang netsplit)
+declare_build(clang compilers clang-22 netsplit)
 declare_golden(clang.golden compilers clang)
 declare_test(libcxx compilers FOLDER toolchains NEEDS clang-22 libc++-22-dev window
              COMMAND "${tests}/toolchains/large_units.sh" "${build_root}/libcxx" clang++-22
@@ -59,7 +60,7 @@ foreach(source IN LISTS fuzz_sources)
   declare_test(${name}.search sanitizers ${fuzz} -max_total_time=180 "${found}" "${corpus}")
 endforeach()
 
-# The systems that people have: the compiler and the libraries of Debian 13, in a root of its own.
+# The systems that people have: the libraries of Debian 13, in a root of its own.
 declare_test(debian13.check debian13 FOLDER toolchains NEEDS mmdebstrap debian-archive-keyring
              COMMAND "${tests}/toolchains/debian13.sh" "${build_root}/debian13")
 # The Dockerfile starts from a minimal system, so that a missing package fails the test.
@@ -67,7 +68,7 @@ declare_test(debian13.dockerfile debian13 FOLDER toolchains NEEDS mmdebstrap deb
              COMMAND "${tests}/toolchains/dockerfile.sh" "${build_root}/dockerfile")
 
 # The simulator of live pages: the same runs, and a page in Chromium that is changed by hand.
-declare_build(web web "emscripten;node-js-yaml" netsplit_engine)
+declare_build(web web "emscripten;nodejs;node-js-yaml" netsplit_engine)
 declare_test(web.golden web FOLDER golden
              COMMAND node "${tests}/gui/web/browser/golden.js" "${build_root}/web/gui/web/engine/netsplit_wasm.js" "${golden}" 1)
 declare_cases(web.page web netsplit_browser_tests "[live]" ${in_browser})

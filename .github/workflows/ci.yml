@@ -28,6 +28,11 @@ jobs:
           path: ~/.cache
           key: ci-${{ github.sha }}
           restore-keys: ci-
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: sim/install/toolchain.sh
       - run: .ci/run
 
   # The two commands of the README, as a user without root runs them.
@@ -40,5 +45,10 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: sudo sim/install/toolchain.sh
       - run: ./netsplit run netsplits/two-halves
       - run: ./netsplit test --acceptance

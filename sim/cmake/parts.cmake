@@ -139,7 +139,7 @@ set_source_files_properties(clusters/logs/messages.cpp clusters/logs/streams.cpp
                             clusters/logs/records.cpp clusters/logs/json_records.cpp
                             PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
 
-# g++ 12 reports an iterator in the shortest paths of Boost.Graph as uninitialised.
+# g++ reports an iterator in the shortest paths of Boost.Graph as uninitialised.
 set_source_files_properties(net/layout.cpp PROPERTIES COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
 
 # A user's program replaces the registries, home.cpp and commit.cpp (cmake/program.cmake). The linker replaces only whole

@@ -121,7 +121,7 @@ function(netsplit_program name)
   add_custom_command(OUTPUT "${build}" VERBATIM DEPENDS ${read} "${netsplit_install_dir}/own_build.cmake"
     COMMAND "${CMAKE_COMMAND}" "-DSOURCES=${read}" "-DOUTPUT=${build}" -P "${netsplit_install_dir}/own_build.cmake")
   add_library(${name}_own OBJECT ${sources} "${registry}/registry.cpp" "${registry}/strategies.cpp" "${registry}/home.cpp" "${build}")
-  set_target_properties(${name}_own PROPERTIES CXX_EXTENSIONS OFF)
+  set_target_properties(${name}_own PROPERTIES CXX_EXTENSIONS OFF CXX_SCAN_FOR_MODULES OFF)
   target_compile_definitions(${name}_own PUBLIC ${renamed})
   target_link_libraries(${name}_own PUBLIC netsplit::netsplit_lib)
   target_include_directories(${name}_own PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}" "${includes}")

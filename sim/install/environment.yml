@@ -5,11 +5,11 @@ channels:
   - nodefaults
 dependencies:
   # The libraries below use libstdc++, so the compiler is g++.
-  - gxx=14
+  - gxx=16
   # The oldest glibc that the programs run on.
   - sysroot_linux-64=2.28
   - binutils
-  - cmake
+  - cmake=4.4
   - ninja
   - cli11
   - fmt
@@ -24,6 +24,8 @@ dependencies:
   - zlib
   # ./netsplit gui
   - qt6-main
+  # ./netsplit page --app --python
+  - nodejs=26
   # ./netsplit test
   - catch2
   - python>=3.11

@@ -18,6 +18,8 @@ add_custom_target(netsplit_pages ALL DEPENDS "${pages}/netsplit.1.gz")
 # The page also describes netsplit-page: its verb and its flags.
 file(CREATE_LINK netsplit.1.gz "${pages}/netsplit-page.1.gz" SYMBOLIC)
 
+include("${CMAKE_CURRENT_LIST_DIR}/runtime.cmake")
+install_runtime(netsplit netsplit_page)
 install(TARGETS netsplit netsplit_page RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}" COMPONENT program)
 # The simulator of live pages, where the preset `web` has built it: pages are made without emscripten then.
 set(engine "${PROJECT_SOURCE_DIR}/build/web/netsplit-engine.js")
@@ -82,6 +84,7 @@ install(FILES "${PROJECT_BINARY_DIR}/netsplitConfig.cmake" ${helpers} DESTINATIO
 set(components program dev)
 if(NETSPLIT_GUI)
   list(APPEND components window window-dev)
+  install_runtime(netsplit_gui)
   install(TARGETS netsplit_gui RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}" COMPONENT window)
   install(FILES "${CMAKE_CURRENT_LIST_DIR}/netsplit.desktop" DESTINATION "${shared}/applications" COMPONENT window)
   set(help_page "${CMAKE_CURRENT_LIST_DIR}/help_page.awk")

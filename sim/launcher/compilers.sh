@@ -1,6 +1,6 @@
 # The number of compilers that run at once, for ./netsplit. Needs command_line.sh.
 
-# The largest units need 1.5 GB with g++ 12.
+# The largest units need 1.5 GB.
 compiler_kb=1500000
 
 value_of() { awk -v key="$1" '$1 == key { print $2 }'; }  # value_of KEY: reads lines of the form "KEY VALUE".

@@ -16,7 +16,7 @@ conda_command() {  # conda_command create|update: prints the command that provid
   printf '%s env %s -f %q && %s activate netsplit' "$tool" "$1" "${file#"$PWD/"}" "$tool"
 }
 
-is_in_environment_file() { [[ " ${to_build_window[*]} ${to_test[*]} patchelf " == *" $1 "* ]]; }
+is_in_environment_file() { [[ " ${to_build_window[*]} ${to_test[*]} nodejs npm patchelf " == *" $1 "* ]]; }
 
 suggest_conda() {  # suggest_conda PACKAGE…: prints the command if it provides these Debian packages, and exits with 2.
   local package verb=create

@@ -17,7 +17,7 @@ is_fedora() { [[ $(release_field ID) == fedora ]]; }
 
 fedora_name() {  # fedora_name DEBIAN_PACKAGE: fails if the name is not known.
   case $1 in
-    cmake | ninja-build | python3 | bubblewrap | ccache | clang | elixir | npm | git) echo "$1" ;;
+    cmake | ninja-build | python3 | bubblewrap | ccache | clang | elixir | nodejs | npm | git) echo "$1" ;;
     g++) echo gcc-c++ ;;
     libboost-graph-dev) echo boost-devel ;;
     libfmt-dev) echo fmt-devel ;;

@@ -1,4 +1,5 @@
-# Finds and installs the packages that a command needs, for ./netsplit. Needs command_line.sh, conda.sh and distributions.sh.
+# Finds and installs the packages that a command needs, for ./netsplit. Needs command_line.sh, conda.sh, distributions.sh and
+# versions.sh.
 
 # As in CMake, CXX may have several words: "ccache g++".
 compiler() { if command -v "${CXX:-g++}" >/dev/null; then "${CXX:-g++}" "$@"; else ${CXX:-g++} "$@"; fi; }
@@ -45,6 +46,7 @@ have() {  # Is what the package brings there? Asked of the machine, which need n
     webkit2gtk-driver) command -v WebKitWebDriver ;;
     xvfb) command -v xvfb-run ;;
     emscripten) command -v em++ ;;
+    nodejs) command -v node ;;
     npm) command -v npm ;;
     node-js-yaml) [[ -f /usr/share/nodejs/js-yaml/dist/js-yaml.min.js ]] ;;
     libjs-codemirror) [[ -f /usr/share/javascript/codemirror/lib/codemirror.js ]] ;;
@@ -59,7 +61,7 @@ have() {  # Is what the package brings there? Asked of the machine, which need n
     fonts-inter) compgen -G "/usr/share/fonts/*/inter*/Inter*" || ! uses_apt ;;
     fonts-dejavu-core) compgen -G "/usr/share/fonts/*/dejavu*/DejaVuSans.ttf" || ! uses_apt ;;
     libc++-22-dev) clang++-22 -stdlib=libc++ -E -x c++ - <<<'#include <version>' ;;
-    libclang-rt-*) clang++ -fsanitize=address,undefined -x c++ - -o /dev/null <<<'int main() {}' ;;
+    libclang-rt-22-dev) clang++-22 -fsanitize=address,undefined -x c++ - -o /dev/null <<<'int main() {}' ;;
     *) command -v "$1" ;;
   esac >/dev/null 2>&1
 }
@@ -71,6 +73,7 @@ need() {  # need PACKAGE…: installs those that are missing, or says which they
       "CXX vale \"$CXX\", que no se puede ejecutar. Instale ese compilador o borre la variable CXX."
     suggest_conda
   fi
+  check_versions "$@"
   for package; do have "$package" || missing+=("$package"); done
   if ((${#missing[@]})); then
     [[ $(id -u) == 0 ]] || sudo=(sudo)
@@ -100,10 +103,7 @@ need() {  # need PACKAGE…: installs those that are missing, or says which they
       suggest_conda "${missing[@]}"
     }
     rm -f -- "$log"
-  fi
-  if [[ $1 == g++ && ! ${CXX:-} && $(g++ -dumpversion | cut -d. -f1) -lt 12 ]]; then
-    say "g++ 12 or newer is needed, but this is version $(g++ -dumpversion). To use another compiler: CXX=g++-12 ./netsplit …"
-    suggest_conda
+    check_versions "${missing[@]}"
   fi
 }
 
@@ -114,4 +114,5 @@ to_accept=("${to_build[@]}" python3)
 to_test=("${to_accept[@]}" catch2)  # The tests declare what else they need: tests/tiers.cmake.
 to_draw=(jupyter-nbconvert python3-ipykernel python3-pandas python3-matplotlib python3-scipy)
 to_format=(clang-format-19 black elixir)
-to_lint=(clang-tidy-22 mypy flake8 shellcheck node-typescript)
+to_lint=(clang-tidy-22 mypy flake8 shellcheck nodejs node-typescript)
+to_sanitize=(clang-22 libclang-rt-22-dev)

@@ -13,7 +13,7 @@ git -C "$there/repository" tag v-under-test
 mkdir "$there/mine" && cd "$there/mine"
 "$netsplit" new protocol my-raft
 cat >CMakeLists.txt <<CMAKE
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(mine LANGUAGES CXX)
 include(FetchContent)
 FetchContent_Declare(netsplit GIT_REPOSITORY "file://$there/repository" GIT_TAG v-under-test)

@@ -104,5 +104,5 @@ done < <(cat "$sources"/tests/compat/*/headers.list)
 # Each header that the page names compiles alone, and so does the one that earlier pages named for Observer.
 for header in $(grep -o 'sim/[a-z_/]*\.hpp' "$sources/docs/extending/library.md" | sort -u) sim/trace/observer.hpp; do
   printf '#include "%s"\n' "$header" >header.cpp
-  ${CXX:-c++} -std=c++20 -fsyntax-only -I"$there/usr/include/netsplit" -I"$there/usr/include" header.cpp || fail "$header does not compile"
+  ${CXX:-c++} -std=c++23 -fsyntax-only -I"$there/usr/include/netsplit" -I"$there/usr/include" header.cpp || fail "$header does not compile"
 done

@@ -9,7 +9,7 @@ tests=$(dirname -- "$(dirname -- "$(readlink -f -- "$0")")")
 skip() { echo "skipped: $*"; exit 77; }
 
 [[ $(id -u) == 0 ]] || skip "a second system is made by root only"
-for command in mmdebstrap dpkg-shlibdeps cpack; do command -v $command >/dev/null || skip "$command is not installed"; done
+for command in mmdebstrap micromamba dpkg-shlibdeps cpack; do command -v $command >/dev/null || skip "$command is not installed"; done
 . /etc/os-release  # A package fits the release that it was built on.
 [[ $ID == debian ]] || skip "this is no Debian"
 rm -rf --one-file-system -- "$root" "$root.debs"
@@ -20,9 +20,12 @@ trap 'rm -rf --one-file-system -- "$root" "$root.debs"' EXIT
 cpack --config "$build/CPackConfig.cmake" -B "$root.debs" >"$root.log" 2>&1 || { cat "$root.log"; exit 1; }
 ! command -v lintian >/dev/null || lintian --fail-on error,warning "$root.debs"/*.deb
 cp -- "$root.debs"/*.deb "$tests/installed/your_own.sh" "$tests/real_programs/start_slurm.sh" "$root/srv"
+# The program must start without the compiler's libraries, so your_own.sh installs the toolchain only after that.
+. "$tests/toolchains/second_system.sh"
+offer_toolchain "$root"
 cp -- /etc/hosts "$root/etc/hosts"  # slurmd asks for the name of this machine
 # All that is started there ends with it.
-unshare --mount --pid --fork --kill-child env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8 HOME=/root bash -c '
+unshare --mount --pid --fork --kill-child env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8 HOME=/root bash -c '
   for place in proc sys dev; do mount --rbind --make-rslave "/$place" "$0/$place"; done
   mount -t proc proc "$0/proc"
   exec chroot "$0" /srv/your_own.sh' "$root"

@@ -132,7 +132,7 @@ TEST_CASE("a value that cannot be a cell gets a short compiler error", "[slow]")
                     "#include \"sim/node/views.hpp\"\nstruct Chair {};\nenum class Colour { red };\n"
                     "void show(netsplit::ViewRows& rows) { rows.add(1, " +
                         cell + "); }\n");
-    const std::string command = "c++ -std=c++20 -fsyntax-only -I '" + netsplit::tests::source_dir() + "' '" +
+    const std::string command = "c++ -std=c++23 -fsyntax-only -I '" + netsplit::tests::source_dir() + "' '" +
                                 file + "' 2>'" + (folder / "errors") + "'";
     const bool compiles = std::system(command.c_str()) == 0;
     const std::string errors = netsplit::tests::text_of(folder / "errors");

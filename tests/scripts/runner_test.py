@@ -12,7 +12,7 @@ SOURCES = Path(__file__).resolve().parents[2]
 GROUPS = {"sanitizers", "sweeps", "web", "compilers", "debian13", "packages", "tools"}
 # A test has 3 cases. It exits with the code in the file NAME.code, or with 0.
 PROJECT = """
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(small NONE)
 option(NETSPLIT_GUI "" OFF)
 option(NETSPLIT_TESTS "" OFF)

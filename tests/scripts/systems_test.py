@@ -16,7 +16,8 @@ case $1 in /proc/* | /sys/* | /etc/*) set -- "$HOME/root$1" ;; esac
 exec /bin/cat -- "$@"
 """
 # A build with more compilers than the file `most` allows prints the file `failure`.
-CMAKE = """if [ "$1" = --preset ]; then : >"$4/build.ninja"; exit; fi
+CMAKE = """[ "$1" != --version ] || exec echo cmake version 4.4.0
+if [ "$1" = --preset ]; then : >"$4/build.ninja"; exit; fi
 echo "$4" >>"$HOME/jobs"
 [ ! -f "$HOME/most" ] || [ "$4" -le "$(/bin/cat "$HOME/most")" ] || { /bin/cat "$HOME/failure"; exit 1; }
 """
@@ -31,7 +32,7 @@ class System(unittest.TestCase):
         shutil.copy(SOURCES / "netsplit", self.home)
         for name, script in (("cat", CAT), ("cmake", CMAKE), ("ninja", ":"), ("nproc", "echo 16"), ("id", "echo 1000")):
             self.stand_in(name, script)
-        self.stand_in("g++", 'if [ "$1" = -dumpversion ]; then echo 12; else /bin/cat; fi')
+        self.stand_in("g++", 'if [ "$1" = -dumpversion ]; then echo 16.2.0; else /bin/cat; fi')
         for name in ("sudo", "apt-get"):
             self.stand_in(name, 'touch "$HOME/installed"; exit 1')
 
@@ -91,6 +92,20 @@ class Messages(System):
     def test_a_missing_compiler_in_cxx_is_named_and_a_launcher_works(self):
         self.refused("./netsplit run x", r'^netsplit: CXX is "g\+\+-99", which does not start', CXX="g++-99")
         self.assertEqual(self.call("./netsplit build", CXX="env g++"), 0, self.message)
+
+    def test_an_old_tool_is_named_before_anything_is_installed(self):
+        self.stand_in("node", "echo v20.20.2")
+        self.refused("./netsplit setup npm", r"Node.js 26 or newer is needed, but this is version 20.20.2\.")
+        for version in ("3.25.1", "4.3.9"):
+            self.stand_in("cmake", f"echo cmake version {version}")
+            self.refused("./netsplit run x", rf"(?s)CMake 4.4 or newer is needed, but this is version {version}\..*env create")
+        self.stand_in("g++", "echo 12")
+        self.refused("./netsplit run x", r"(?s)g\+\+ 16 or newer is needed, but this is version 12\..*env create")
+        self.refused("./netsplit run x --lang es", r"hace falta g\+\+ 16 o posterior")
+
+    def test_a_later_version_is_compared_by_its_numbers(self):
+        self.stand_in("cmake", CMAKE.replace("4.4.0", "4.10.0"))
+        self.assertEqual(self.call("./netsplit build"), 0, self.message)
 
     def test_ubuntu_24_04_installs_its_packages(self):
         self.without_libraries("ID=ubuntu\nVERSION_CODENAME=noble\nUBUNTU_CODENAME=noble")

@@ -19,6 +19,7 @@ touch -- "$there/CMakeLists.txt" "$there/CMakePresets.json" "$there/sim/one.cpp"
 find "$there" -exec touch -d '1 minute ago' -- {} +
 cat >"$there/bin/cmake" <<'END'
 #!/usr/bin/env bash
+[[ $1 != --version ]] || exec echo cmake version 4.4.0
 there=$(dirname -- "$0")/..
 echo "$*" >>"$there/calls"
 if [[ $1 == --preset ]]; then

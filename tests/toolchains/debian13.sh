@@ -1,17 +1,18 @@
 #!/usr/bin/env bash
-# Checks that every unit of the program compiles with the compiler and the libraries of Debian 13. It generates no code.
-# Usage: debian13.sh ROOT. It creates a system of some 900 MB in ROOT, and again when the packages have changed.
-# Without root's rights, mmdebstrap or a Debian mirror, it exits with 77, which ctest counts as skipped.
+# Checks that every unit of the program compiles with the libraries of Debian 13. It generates no code.
+# Usage: debian13.sh ROOT. It creates a system of some 2 GB in ROOT, and again when the packages have changed.
+# Without root's rights, mmdebstrap, micromamba or a Debian mirror, it exits with 77, which ctest counts as skipped.
 set -euo pipefail
 root=$1
 sources=$(dirname -- "$(readlink -f -- "$0")")/../..
 skip() { echo "skipped: $*"; exit 77; }
 
 [[ $(id -u) == 0 ]] || skip "a second system is made by root only"
-command -v mmdebstrap >/dev/null || skip "mmdebstrap is not installed"
+for command in mmdebstrap micromamba; do command -v $command >/dev/null || skip "$command is not installed"; done
+. "$sources/tests/toolchains/second_system.sh"
 
 # The same packages as the wrapper installs, which the second system could not fetch by itself.
-packages=$(sed -n '/^to_build=(/,/)/p' "$sources/netsplit" | tr -d '()\n' | sed 's/to_build=//; s/  */,/g')
+packages=$(sed -n '/^to_build=(/,/)/p' "$sources/sim/launcher/packages.sh" | tr -d '()\n' | sed 's/to_build=g++ cmake//; s/  */,/g; s/^,//')
 if [[ $(cat -- "$root/made" 2>/dev/null) != "$packages" ]]; then
   rm -rf --one-file-system -- "$root"
   # Whoever loses power makes it anew: nothing has to be on the disk at once. Nobody reads its pages.
@@ -19,13 +20,14 @@ if [[ $(cat -- "$root/made" 2>/dev/null) != "$packages" ]]; then
     --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/doc/*' \
     --dpkgopt='path-exclude=/usr/share/locale/*' trixie "$root" >"$root.log" 2>&1 ||
     { tail -n 3 "$root.log"; skip "no Debian 13 could be made; the log is in $root.log"; }
+  add_toolchain "$root" >"$root.log" 2>&1 || { cat "$root.log"; exit 1; }
   printf '%s\n' "$packages" >"$root/made"
 fi
 
 rm -rf -- "$root/netsplit"
 mkdir -- "$root/netsplit"
 (cd -- "$sources" && tar -c --exclude=./build --exclude=./.git .) | tar -x -C "$root/netsplit"
-inside() { chroot "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8 "$@"; }
+inside() { chroot "$root" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8 "$@"; }
 
 rm -rf -- "$root/check"
 # Precompiled headers would hide a missing #include.

@@ -1,24 +1,27 @@
 #!/usr/bin/env bash
 # Runs the commands of docs/docker.md and the pods of docs/jobs/kubernetes.yaml, with fake_docker.py as `docker`.
-# It also replays the golden runs with the program and the simulator for browsers that Debian 13's compilers have built.
+# It also replays the golden runs with the program and the simulator for browsers of that build.
 # Usage: dockerfile.sh FOLDER. It keeps the build stage in FOLDER until the Dockerfile changes, so ninja compiles only changes.
-# Without root's rights, mount namespaces or a Debian mirror, it exits with 77, which ctest counts as skipped.
+# Without root's rights, mount namespaces, micromamba or a Debian mirror, it exits with 77, which ctest counts as skipped.
 set -euo pipefail
 sources=$(readlink -f -- "$(dirname -- "$0")/../..")
 roots=$(readlink -m -- "$1")
 manifest=$sources/docs/jobs/kubernetes.yaml
 skip() { echo "skipped: $*"; exit 77; }
+. "$sources/tests/toolchains/second_system.sh"
 docker() { FAKE_DOCKER_ROOTS=$roots "$sources/tests/toolchains/fake_docker.py" "$@"; }
 block() { awk -v wanted="$1" '/^```/ { inside = /shell/ && ++count == wanted; next } inside' "$sources/docs/docker.md"; }
 manifest_value() { sed -n "s/^ *$1: //p" "$manifest"; }
 
 [[ $(id -u) == 0 ]] || skip "only root can create a second system"
 unshare --mount-proc true || skip "mount namespaces are not available"
+command -v micromamba >/dev/null || skip "micromamba is not installed"
 mkdir -p -- "$roots"
 if ! cmp -s -- "$sources/Dockerfile" "$roots/Dockerfile"; then
   rm -rf --one-file-system -- "$roots"/{Dockerfile,base,build}
   mmdebstrap --mode=root --variant=minbase --dpkgopt=force-unsafe-io trixie "$roots/base" >"$roots/base.log" 2>&1 ||
     skip "Debian 13 could not be created; the log is in $roots/base.log"
+  trust_like_host "$roots/base"
   cp -- "$sources/Dockerfile" "$roots"
 fi
 # Deleted sources must not survive in the build stage.
@@ -60,4 +63,4 @@ eval "$(block 4)"  # Fails if a run is missing.
 
 docker run -v "$roots/build/netsplit:/data" --entrypoint tests/golden/replay.sh netsplit \
   /usr/local/bin/netsplit tests/golden/scenarios.tsv
-chroot "$roots/build" node /netsplit/{tests/gui/web/browser/golden.js,build/web/gui/web/engine/netsplit_wasm.js,tests/golden/scenarios.tsv} 1
+chroot "$roots/build" /usr/local/bin/node /netsplit/{tests/gui/web/browser/golden.js,build/web/gui/web/engine/netsplit_wasm.js,tests/golden/scenarios.tsv} 1

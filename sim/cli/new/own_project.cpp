@@ -28,7 +28,7 @@ constexpr std::string_view kFromSources = R"cmake(include(FetchContent)
 FetchContent_Declare(netsplit SOURCE_DIR "{0}")
 FetchContent_MakeAvailable(netsplit)
 )cmake";
-constexpr std::string_view kLists = R"cmake(cmake_minimum_required(VERSION 3.22)
+constexpr std::string_view kLists = R"cmake(cmake_minimum_required(VERSION 4.4)
 project(mine LANGUAGES CXX)
 
 {0}enable_testing()

@@ -22,7 +22,7 @@ void copy_sources(const Folder& folder) {
 /// Compiles a file of that folder, and gives the compiler's exit status.
 int compile(const Folder& folder, const std::string& file) {
   const std::string command =
-      "c++ -std=c++20 -Wall -Wextra -Wno-missing-field-initializers -Werror -fsyntax-only -I '" +
+      "c++ -std=c++23 -Wall -Wextra -Wno-missing-field-initializers -Werror -fsyntax-only -I '" +
       folder.path() + "' -I '" + source_dir() + "' '" + (folder / file) + "' >'" + (folder / "compiled") +
       "' 2>&1";
   return std::system(command.c_str());
