@@ -1,7 +1,7 @@
 # install_runtime(target…): lets these installed programs find the C++ library of their compiler. If that library is not the
 # system's, the component `program` gets a copy, because the system's own one is too old.
 set(private_libraries "${CMAKE_INSTALL_LIBDIR}/netsplit")
-execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libstdc++.so.6 OUTPUT_VARIABLE runtime
+execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libstdc++.so OUTPUT_VARIABLE runtime
                 OUTPUT_STRIP_TRAILING_WHITESPACE)
 if(IS_ABSOLUTE "${runtime}")
   file(REAL_PATH "${runtime}" runtime)
