@@ -171,7 +171,7 @@ struct Whole {
 
 TEST_CASE("what can be observed is read by lambdas with and without captures") {
   constexpr Text help = {"one of them", "uno de ellos"};
-  const auto factor = static_cast<std::int64_t>(std::string("abc").size());
+  std::int64_t factor = 3;  // A constant would need no capture.
   const std::string word = "a word that is too long for any small buffer";
   Observed<Seen> o;
   o.flag("beats", [](const Seen& s) { return s.beats > 0; }, help).spanish("late");

@@ -5,7 +5,7 @@ set -euo pipefail
 here=$(cd -- "$(dirname -- "$0")" && pwd)
 cp -- "$here/../../docs/site/theme/manual_search.js" "$1"
 cd -- "$1"
-options=(--noEmit --allowJs --checkJs --target es2022 --lib 'es2022,dom,dom.iterable' --typeRoots none --skipLibCheck
+options=(--noEmit --allowJs --checkJs --target es2022 --module es2022 --lib 'es2022,dom,dom.iterable' --typeRoots none --skipLibCheck
   --noUnusedLocals --noUnusedParameters --noFallthroughCasesInSwitch --allowUnreachableCode false)
 # A module fails if it lacks an import, or has one that is wrong or unused.
 mapfile -t modules < <(sort -u -- *.txt)

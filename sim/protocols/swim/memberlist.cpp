@@ -85,7 +85,8 @@ void Swim::on_message(Ctx& ctx, NodeId from, const TcpPing& ping) {
 }
 
 void Swim::push_pull_later(Ctx& ctx) const {
-  const std::size_t doublings = std::bit_width((known_members(ctx) - 1) / kPushPullScaleThreshold);
+  const auto doublings =
+      static_cast<std::size_t>(std::bit_width((known_members(ctx) - 1) / kPushPullScaleThreshold));
   ctx.arm(Timer::push_pull, push_pull_interval_ * static_cast<std::int64_t>(doublings + 1));
 }
 
