@@ -35,6 +35,10 @@ while read -r line; do
   fi
 done < <(commands "$page")
 
+# The page only mentions the job array.
+cd /srv/mine
+build/mine batch scenarios/my-raft.json --seeds 1..1000 --only-plan -o plan.sqlite
+sbatch --array=0-9 /usr/share/doc/netsplit/docs/jobs/slurm.sh plan.sqlite 10 build/mine
 [[ $(ls part-*.sqlite | wc -l) == 10 ]] || fail 'the array has not run in ten parts'
 build/mine batch status part-*.sqlite || fail 'runs are missing'
 grep -q my-raft raft.html || fail 'the page does not know the protocol'
