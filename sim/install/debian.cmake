@@ -23,7 +23,7 @@ set(CPACK_DEBIAN_DEV_PACKAGE_DEPENDS
     "netsplit ${exactly}, libfmt-dev, libpugixml-dev, libsqlitecpp-dev, libsqlite3-dev, libarchive-dev, zlib1g-dev, libyaml-cpp-dev, libutf8proc-dev")
 set(CPACK_DEBIAN_PROGRAM_PACKAGE_SUGGESTS "bubblewrap, python3, elixir, default-jdk-headless")
 # Debian 12 and 13 lack these versions, so they cannot be dependencies. find_package(netsplit) checks the compiler.
-set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "g++ (>= 4:16), cmake (>= 4.4), ninja-build, catch2")
+set(CPACK_DEBIAN_DEV_PACKAGE_RECOMMENDS "g++ (>= 4:${least_gcc}), cmake (>= 4.4), ninja-build, catch2")
 set(CPACK_DEBIAN_WINDOW_PACKAGE_NAME netsplit-gui)
 set(CPACK_DEBIAN_WINDOW_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_WINDOW_PACKAGE_DEPENDS "netsplit ${exactly}, qt6-translations-l10n, fonts-dejavu-core, fonts-inter")
