@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Checks that every unit of the program compiles with the libraries of Debian 13. It generates no code.
-# Usage: debian13.sh ROOT. It creates a system of some 2 GB in ROOT, and again when the packages have changed.
+# Usage: debian13.sh ROOT. It creates a system of some 2 GB in ROOT, and again when the packages or the toolchain have changed.
 # Without root's rights, mmdebstrap, micromamba or a Debian mirror, it exits with 77, which ctest counts as skipped.
 set -euo pipefail
 root=$1
@@ -13,7 +13,8 @@ for command in mmdebstrap micromamba; do command -v $command >/dev/null || skip 
 
 # The same packages as the wrapper installs, which the second system could not fetch by itself.
 packages=$(sed -n '/^to_build=(/,/)/p' "$sources/sim/launcher/packages.sh" | tr -d '()\n' | sed 's/to_build=g++ cmake//; s/  */,/g; s/^,//')
-if [[ $(cat -- "$root/made" 2>/dev/null) != "$packages" ]]; then
+recipe="$packages $(sha1sum <"$sources/sim/install/toolchain.sh")"
+if [[ $(cat -- "$root/made" 2>/dev/null) != "$recipe" ]]; then
   rm -rf --one-file-system -- "$root"
   # Whoever loses power makes it anew: nothing has to be on the disk at once. Nobody reads its pages.
   mmdebstrap --mode=root --variant=apt --include="$packages" --dpkgopt=force-unsafe-io \
@@ -21,7 +22,7 @@ if [[ $(cat -- "$root/made" 2>/dev/null) != "$packages" ]]; then
     --dpkgopt='path-exclude=/usr/share/locale/*' trixie "$root" >"$root.log" 2>&1 ||
     { tail -n 3 "$root.log"; skip "no Debian 13 could be made; the log is in $root.log"; }
   add_toolchain "$root" >"$root.log" 2>&1 || { cat "$root.log"; exit 1; }
-  printf '%s\n' "$packages" >"$root/made"
+  printf '%s\n' "$recipe" >"$root/made"
 fi
 
 rm -rf -- "$root/netsplit"
