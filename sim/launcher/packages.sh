@@ -66,6 +66,18 @@ have() {  # Is what the package brings there? Asked of the machine, which need n
   esac >/dev/null 2>&1
 }
 
+apt_get() {  # apt_get WORD…: runs apt-get for `need`, whose $sudo and $missing it reads. A failure exits with 2.
+  local log
+  log=$(mktemp) || die "cannot write to ${TMPDIR:-/tmp}"
+  "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Lock::Timeout=300 "$@" >"$log" 2>&1 </dev/null || {
+    tail -n 20 "$log" >&2
+    tell "apt-get could not install ${missing[*]}; the whole log is in" \
+      "apt-get no ha podido instalar ${missing[*]}; el registro completo está en" "$log"
+    suggest_conda "${missing[@]}"
+  }
+  rm -f -- "$log"
+}
+
 need() {  # need PACKAGE…: installs those that are missing, or says which they are and ends with 2.
   local package missing=() sudo=() obstacle=()
   if [[ $1 == g++ && ${CXX:-} ]] && ! have g++; then
@@ -73,7 +85,7 @@ need() {  # need PACKAGE…: installs those that are missing, or says which they
       "CXX vale \"$CXX\", que no se puede ejecutar. Instale ese compilador o borre la variable CXX."
     suggest_conda
   fi
-  check_versions "$@"
+  check_versions installed "$@"
   for package; do have "$package" || missing+=("$package"); done
   if ((${#missing[@]})); then
     [[ $(id -u) == 0 ]] || sudo=(sudo)
@@ -94,16 +106,9 @@ need() {  # need PACKAGE…: installs those that are missing, or says which they
     fi
     [[ ! ${obstacle[*]} ]] || { tell "${obstacle[@]}" "${missing[*]}"; suggest_conda "${missing[@]}"; }
     tell "installing ${missing[*]} (apt-get)" "instalando ${missing[*]} (apt-get)"
-    local log apt=("${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get -qy -o DPkg::Lock::Timeout=300)
-    log=$(mktemp) || die "cannot write to ${TMPDIR:-/tmp}"
-    { "${apt[@]}" update && "${apt[@]}" install --no-install-recommends "${missing[@]}"; } >"$log" 2>&1 </dev/null || {
-      tail -n 20 "$log" >&2
-      tell "apt-get could not install ${missing[*]}; the whole log is in" \
-        "apt-get no ha podido instalar ${missing[*]}; el registro completo está en" "$log"
-      suggest_conda "${missing[@]}"
-    }
-    rm -f -- "$log"
-    check_versions "${missing[@]}"
+    apt_get update
+    check_versions offered "${missing[@]}"
+    apt_get install --no-install-recommends "${missing[@]}"
   fi
 }
 

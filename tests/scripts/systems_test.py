@@ -21,6 +21,7 @@ if [ "$1" = --preset ]; then : >"$4/build.ninja"; exit; fi
 echo "$4" >>"$HOME/jobs"
 [ ! -f "$HOME/most" ] || [ "$4" -le "$(/bin/cat "$HOME/most")" ] || { /bin/cat "$HOME/failure"; exit 1; }
 """
+APT_POLICY = "g++:\n  Installed: (none)\n  Candidate: 4:12.2.0-3"
 KILLED = "g++: fatal error: Killed signal terminated program cc1plus"
 
 
@@ -102,6 +103,16 @@ class Messages(System):
         self.stand_in("g++", "echo 12")
         self.refused("./netsplit run x", r"(?s)g\+\+ 16 or newer is needed, but this is version 12\..*env create")
         self.refused("./netsplit run x --lang es", r"hace falta g\+\+ 16 o posterior")
+
+    def test_an_old_compiler_of_apt_is_not_installed(self):
+        self.without_libraries("ID=debian\nVERSION_CODENAME=bookworm")
+        self.stand_in("sudo", 'case "$*" in *" install "*) touch "$HOME/installed"; exit 1 ;; esac')
+        self.stand_in("apt-cache", f"echo '{APT_POLICY}'")
+        self.refused("./netsplit run x", r"(?s)g\+\+ 16 or newer is needed, but apt-get has version 12.2.0\..*env create")
+        self.refused("./netsplit run x --lang es", "apt-get ofrece la versión 12.2.0")
+        self.stand_in("apt-cache", f"echo '{APT_POLICY.replace('12.2.0', '16.1.0')}'")
+        self.call("./netsplit run x")
+        self.assertTrue((self.home / "installed").exists(), self.message)
 
     def test_a_later_version_is_compared_by_its_numbers(self):
         self.stand_in("cmake", CMAKE.replace("4.4.0", "4.10.0"))
