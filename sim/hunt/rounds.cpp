@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/sorted_set.hpp"
 #include "sim/check/expectations.hpp"
@@ -60,6 +61,7 @@ bool is_independent(const Step& step, const Blueprint& blueprint) {
 /// Three blocks of nearly equal size, or two for two nodes. Of an odd number of nodes, any two blocks are a
 /// majority, so the blocks behave like three nodes.
 std::vector<NodeSet> draw_blocks(NodeSet nodes, Stream& stream) {
+  INVARIANT(nodes.size() >= 2, "a cut needs two blocks");
   shuffle(stream, std::span(nodes));
   std::vector<NodeSet> blocks(std::min<std::size_t>(nodes.size(), 3));
   for (std::size_t n = 0; n < nodes.size(); ++n) insert(blocks[n % blocks.size()], nodes[n]);
@@ -69,6 +71,7 @@ std::vector<NodeSet> draw_blocks(NodeSet nodes, Stream& stream) {
 
 /// At most half of the nodes. It has a node that the previous side did not have.
 NodeSet draw_side(NodeSet pool, const NodeSet& previous, Stream& stream) {
+  INVARIANT(pool.size() >= 2 && previous.size() < pool.size(), "a side leaves some nodes outside");
   const std::size_t most = pool.size() / 2, count = stream.below(2) == 0 ? most : 1 + stream.below(most);
   NodeSet side{one_of(set_difference(pool, previous), stream)};
   shuffle(stream, std::span(pool));
@@ -288,6 +291,7 @@ void Rounds::add_slow(Candidate& candidate) const {
 }
 
 void Rounds::apply(Steps steps, Duration length, Json& tree) const {
+  INVARIANT(!safety_.items().empty(), "rounds have an expectation to judge");
   length = std::max(length, least_length_);
   if (length < setting_.scenario().length) tree.add("length", text_of_time(length));
   tree.add("expect", safety_);
