@@ -144,7 +144,8 @@ class Patroni(Operator):
             self.assertNotIn("synchronous_mode", patroni.settings())
             self.check_data()
             patroni.run(0, "patronictl -c db0.yml edit-config --force -s postgresql=null")
-            self.assertEqual(patroni.settings(), before)
+            # GET /config answers from Patroni's copy of the store, which its next loop renews.
+            wait_until(lambda: patroni.settings() == before, "the former settings")
 
         with self.subTest("a host without a watchdog stops the operator before any change"):
             answer = self.ask(*compare, "--may-lose", "30s")
