@@ -51,6 +51,7 @@ have() {  # Is what the package brings there? Asked of the machine, which need n
     node-js-yaml) [[ -f /usr/share/nodejs/js-yaml/dist/js-yaml.min.js ]] ;;
     libjs-codemirror) [[ -f /usr/share/javascript/codemirror/lib/codemirror.js ]] ;;
     node-typescript) command -v tsc ;;
+    iproute2) command -v ip ;;
     etcd-server) command -v etcd ;;
     postgresql) compgen -G "/usr/lib/postgresql/*/bin/postgres" ;;
     slurm-client) command -v sbatch ;;
