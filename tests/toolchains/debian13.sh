@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Checks that every unit of the program compiles with the libraries of Debian 13. It generates no code.
 # Usage: debian13.sh ROOT. It creates a system of some 2 GB in ROOT, and again when the packages or the toolchain have changed.
-# Without root's rights, mmdebstrap, micromamba or a Debian mirror, it exits with 77, which ctest counts as skipped.
+# Without root's rights, mount namespaces, mmdebstrap, micromamba or a Debian mirror, it exits with 77, which ctest counts as skipped.
 set -euo pipefail
 root=$1
 sources=$(dirname -- "$(readlink -f -- "$0")")/../..
 skip() { echo "skipped: $*"; exit 77; }
 
 [[ $(id -u) == 0 ]] || skip "a second system is made by root only"
+unshare --mount-proc true || skip "mount namespaces are not available"
 for command in mmdebstrap micromamba; do command -v $command >/dev/null || skip "$command is not installed"; done
 . "$sources/tests/toolchains/second_system.sh"
 
@@ -28,7 +29,7 @@ fi
 rm -rf -- "$root/netsplit"
 mkdir -- "$root/netsplit"
 (cd -- "$sources" && tar -c --exclude=./build --exclude=./.git .) | tar -x -C "$root/netsplit"
-inside() { chroot "$root" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8 "$@"; }
+inside() { in_system "$root" "$@"; }
 
 rm -rf -- "$root/check"
 # Precompiled headers would hide a missing #include.

@@ -63,4 +63,4 @@ eval "$(block 4)"  # Fails if a run is missing.
 
 docker run -v "$roots/build/netsplit:/data" --entrypoint tests/golden/replay.sh netsplit \
   /usr/local/bin/netsplit tests/golden/scenarios.tsv
-chroot "$roots/build" /usr/local/bin/node /netsplit/{tests/gui/web/browser/golden.js,build/web/gui/web/engine/netsplit_wasm.js,tests/golden/scenarios.tsv} 1
+in_system "$roots/build" node /netsplit/{tests/gui/web/browser/golden.js,build/web/gui/web/engine/netsplit_wasm.js,tests/golden/scenarios.tsv} 1

@@ -11,8 +11,11 @@ offer_toolchain() {
   cp -L -- "$(command -v micromamba)" "$(dirname -- "${BASH_SOURCE[0]}")/../../sim/install/toolchain.sh" "$1/usr/local/bin"
 }
 
+# in_system FOLDER COMMAND…: CMake and Node.js of conda-forge find their libraries through $ORIGIN, which needs /proc.
+in_system() { unshare --mount-proc --root="$1" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin LC_ALL=C.UTF-8 "${@:2}"; }
+
 add_toolchain() {
   offer_toolchain "$1"
-  unshare --mount-proc --root="$1" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin HOME=/root DEBIAN_FRONTEND=noninteractive \
+  in_system "$1" env HOME=/root DEBIAN_FRONTEND=noninteractive \
     sh -c 'apt-get -q update && apt-get -qy install --no-install-recommends ca-certificates && toolchain.sh'
 }
