@@ -11,6 +11,8 @@ holds() { [[ $1 == *"$2"* ]] || fail "«$2» is missing in «$1»"; }
 mkdir -p "$there/bin" "$there/sim/protocols/ping" "$there/gui" "$there/tests/bench"
 cp -- "$sources/netsplit" "$there"
 cp -r -- "$sources"/sim/{cmake,launcher} "$there/sim"
+# The engine's build needs js-yaml, which the launcher finds by its path. An empty file replaces it.
+sed -i "s|/usr/share/nodejs/js-yaml/dist|$there|" "$there/sim/launcher/packages.sh" && touch -- "$there/js-yaml.min.js"
 mkdir "$there/sim/install" && cp -- "$sources/sim/install/package.sh" "$there/sim/install"
 cp -r -- "$sources/tests/dev" "$there/tests"
 cp -- "$sources/tests/bench/build_cost.py" "$there/tests/bench"
@@ -55,6 +57,13 @@ unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR CONDA_PREFIX NETSPLIT_PRECOMPILE GLIBC_
 cd -- "$there"
 netsplit() { ./netsplit "$@" 2>err; }
 calls() { [[ ! -f calls ]] || grep -c -- "${1:-}" calls || true; }
+called_once() { [[ $(calls "$1") == 1 ]]; }
+await() {  # await COMMAND…: repeats the command until it succeeds. Fails if the latest background job ends first.
+  until "$@"; do
+    kill -0 "$!" 2>/dev/null || fail "the background job ended before this held: $*"
+    sleep 0.1
+  done
+}
 
 echo '— help builds nothing'
 for words in '' --help -h help 'help run' 'run --help' 'why x.json -h' '--lang es run --help' 'gui --help' 'page --help' 'clean --help' \
@@ -102,12 +111,12 @@ grep -q 'cpp' err && fail 'the progress names files'
 echo '— while the whole program is built, run uses the small one'
 touch netsplit.waits
 ./netsplit list 2>listing >listed &
-until [[ $(calls '--target netsplit$') == 1 ]]; do sleep 0.1; done
+await called_once '--target netsplit$'
 [[ $(netsplit run y.json) == 'netsplit_first run y.json' ]] || fail 'run did not start netsplit_first'
 [[ ! -s err ]] || fail 'there is something to say'
 touch -- sim/one.cpp
 netsplit why y.json >late &
-until grep -q waiting err; do sleep 0.1; done
+await grep -q waiting err
 rm netsplit.waits
 wait
 [[ $(<listed) == 'netsplit list' ]] || fail "list started: $(<listed)"
@@ -175,7 +184,7 @@ rm -r build
 touch netsplit_engine.waits
 # As from a terminal: a shell's background jobs ignore Ctrl-C.
 env --default-signal=INT setsid ./netsplit page x.json -o page.html >out 2>err &
-until [[ $(calls 'netsplit_engine$') == 1 ]]; do sleep 0.1; done
+await called_once 'netsplit_engine$'
 [[ $(<page.html) == 'page --recorded x.json -o page.html' ]] || fail "the page is: $(<page.html)"
 holds "$(<err)" '8 to 15 min'
 holds "$(<err)" 'compiling the command page for the first time'
