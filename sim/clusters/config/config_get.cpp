@@ -38,6 +38,17 @@ bool is_printed_key(std::string_view line) {
              line, [](char c) { return is_letter(c) || is_digit(c) || c == '-' || c == '_' || c == '.'; });
 }
 
+bool is_redis_key(std::string_view line) {
+  return is_printed_key(line) && line != "redis" && line != "sentinel" &&
+         database_of({"", std::string(line)}) == Family::redis;
+}
+
+/// Recognises a line of redis.conf. Such a file can begin with a key alone, if its value is empty.
+bool is_key_with_value(std::string_view line) {
+  const std::size_t blank = line.find_first_of(" \t");
+  return blank != std::string_view::npos && is_redis_key(line.substr(0, blank));
+}
+
 std::string_view without_quotes(std::string_view text) {
   if (text == "(nil)") return "";
   return text.size() >= 2 && text.front() == '"' && text.back() == '"' ? text.substr(1, text.size() - 2)
@@ -73,11 +84,9 @@ std::vector<Statement> printed_items(std::string_view text) {
 
 std::optional<SourceFile> config_get_as_lines(const SourceFile& file) {
   const std::vector<Statement> items = printed_items(file.text);
-  const auto is_redis_key = [](const Statement& item) {
-    return is_printed_key(item.text) && item.text != "redis" && item.text != "sentinel" &&
-           database_of({"", std::string(item.text)}) == Family::redis;
-  };
-  if (items.size() < 2 || std::ranges::none_of(items, is_redis_key)) return {};
+  if (items.size() < 2 || std::ranges::none_of(items, is_redis_key, &Statement::text) ||
+      std::ranges::any_of(items, is_key_with_value, &Statement::text))
+    return {};
   SourceFile lines{file.path, ""};
   std::uint32_t line = 1;
   for (std::size_t i = 0; i < items.size(); i += 2) {
