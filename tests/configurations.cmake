@@ -15,10 +15,10 @@ function(declare_golden name group preset)
                PROPERTIES FIXTURES_REQUIRED ${preset})
 endfunction()
 
-# CI's build has small units and uses g++. It sees neither a name clash in a user's large units nor the limits of Debian's default
-# clang++, with which emscripten compiles the simulator for browsers.
-declare_test(large_units slow FOLDER toolchains NEEDS clang window COMMAND "${tests}/toolchains/large_units.sh" "${build_root}/large-units"
-             PROPERTIES COST 100)
+# CI's build uses g++. It does not see the limits of Debian's default clang++, with which emscripten compiles the simulator for
+# browsers.
+declare_test(large_units compilers FOLDER toolchains NEEDS clang window
+             COMMAND "${tests}/toolchains/large_units.sh" "${build_root}/large-units")
 
 # This build is optimised by g++. The sanitized one is not optimised, and is built by clang++. The group `compilers` has the
 # other two combinations.

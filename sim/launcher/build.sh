@@ -25,7 +25,7 @@ configure() {  # configure PRESET [-DNAME=VALUE…]: runs CMake in a new build f
   if [[ $preset == test ]] && have ccache && grep -qs =CCACHE-NOTFOUND "$dir/CMakeCache.txt"; then with+=(-UNETSPLIT_PRECOMPILE); fi
   # The acceptance tests may have configured the build before Catch2 was installed.
   if grep -qs =Catch2_DIR-NOTFOUND "$dir/CMakeCache.txt" && have catch2; then with+=(-UCatch2_DIR); fi
-  for option in NETSPLIT_WERROR NETSPLIT_PRECOMPILE; do
+  for option in NETSPLIT_WERROR NETSPLIT_PRECOMPILE NETSPLIT_SMALL_UNITS; do
     [[ ! ${!option:-} ]] || grep -qsxF "$option:BOOL=${!option}" "$dir/CMakeCache.txt" || with+=("-D$option=${!option}")
   done
   [[ ! -f $dir/build.ninja || ${with[*]} ]] || return 0

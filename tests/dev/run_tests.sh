@@ -209,7 +209,7 @@ run_groups() {
 
 run_tests() {  # run_tests PRESET WORD…
   local test_preset=$1 test_dir name folder label=''
-  # The tests share the user's build, unless a developer with ccache has made the build with small units.
+  # The tests share the user's build, unless a developer with ccache has made the build `test`.
   [[ $1 != test ]] || { have ccache && [[ -f $builds/test/build.ninja ]]; } || test_preset=release
   test_dir=$builds/$test_preset
   read_test_arguments "${@:2}"

@@ -53,7 +53,7 @@ END
 printf '#!/bin/sh\n' >"$there/bin/em++"
 chmod +x "$there"/bin/*
 export PATH=$there/bin:$PATH NETSPLIT_NO_APT=1 LC_ALL=C.UTF-8
-unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR CONDA_PREFIX NETSPLIT_PRECOMPILE GLIBC_TUNABLES CI CMAKE_BUILD_PARALLEL_LEVEL
+unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR CONDA_PREFIX NETSPLIT_PRECOMPILE NETSPLIT_SMALL_UNITS GLIBC_TUNABLES CI CMAKE_BUILD_PARALLEL_LEVEL
 cd -- "$there"
 netsplit() { ./netsplit "$@" 2>err; }
 calls() { [[ ! -f calls ]] || grep -c -- "${1:-}" calls || true; }
@@ -254,8 +254,9 @@ GLIBC_TUNABLES=glibc.malloc.hugetlb=0 netsplit build
 [[ $(<tunables) == glibc.malloc.hugetlb=0 ]] || fail "the variable became $(<tunables)"
 
 echo '— an option in the environment changes a configured build, once'
-for value in ON ON OFF; do NETSPLIT_PRECOMPILE=$value netsplit build; done
+for value in ON ON OFF; do NETSPLIT_PRECOMPILE=$value NETSPLIT_SMALL_UNITS=$value netsplit build; done
 [[ $(calls PRECOMPILE=ON) == 1 && $(calls PRECOMPILE=OFF) == 1 ]] || fail "cmake was called like this: $(<calls)"
+[[ $(calls SMALL_UNITS=ON) == 1 && $(calls SMALL_UNITS=OFF) == 1 ]] || fail "cmake was called like this: $(<calls)"
 
 echo '— a missing compiler or library names the command for conda-forge, and a conda environment never calls apt'
 printf '#!/bin/sh\ntouch "%s/apt-was-called"\nexit 1\n' "$there" | tee bin/sudo >bin/apt-get
