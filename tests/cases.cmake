@@ -42,6 +42,8 @@ set(docs_programs netsplit)
 set(cli_slow BUILDS netsplit_families)
 set(run_libraries rt)  # timer_create(), before glibc 2.34
 set(gui_libraries netsplit_gui_model)
+# The group `sweeps` runs the slow cases of these folders.
+set(folders_too_slow_for_ci gui)
 # The commands of the documentation write pages and take screenshots.
 set(docs_slow BUILDS netsplit_page)
 if(NETSPLIT_GUI OR NETSPLIT_CONFIGURATIONS)
@@ -79,7 +81,11 @@ foreach(folder IN LISTS folders)
   endif()
   target_link_libraries(${folder}_tests PRIVATE ${folder}_cases netsplit_test_main netsplit_test_support ${paths})
   declare_cases(${folder} quick ${folder}_tests "~[slow]~[.]" FOLDER ${folder})
-  declare_cases(${folder}.slow slow ${folder}_tests "[slow]~[.]" FOLDER ${folder} ${${folder}_slow})
+  set(tier slow)
+  if(folder IN_LIST folders_too_slow_for_ci)
+    set(tier sweeps)
+  endif()
+  declare_cases(${folder}.slow ${tier} ${folder}_tests "[slow]~[.]" FOLDER ${folder} ${${folder}_slow})
 endforeach()
 target_link_libraries(netsplit_tests PRIVATE netsplit_test_support netsplit_program_paths)
 
