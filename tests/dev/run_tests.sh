@@ -104,7 +104,8 @@ folder_of() {
 label_for() {
   local tiers=("$mode") tier
   if [[ $mode == quick && $has_filter ]]; then tiers=('(quick|slow)' '.*')
-  elif [[ $mode == quick && ${names[*]} ]]; then tiers=(quick slow '.*'); fi
+  elif [[ $mode == quick && ${names[*]} ]]; then tiers=(quick slow '.*')
+  elif [[ $mode == slow && ${names[*]} ]]; then tiers=(slow sweeps); fi
   for tier in "${tiers[@]}"; do [[ ! $(tests_with "^$tier:$1\$") ]] || break; done
   echo "^$tier:$1\$"
 }

@@ -95,6 +95,10 @@ class RunnerTest(unittest.TestCase):
         self.expect("-j 1 sim/net browser", ["net", "browser"])
         self.expect("replay", ["browser"])
 
+    def test_a_folder_without_slow_tests_selects_its_sweeps(self):
+        self.write("CMakeLists.txt", PROJECT + "small(net.all sweeps FOLDER net)\nsmall(story.all sweeps FOLDER story)")
+        self.expect("net story --slow", ["net.all", "story.slow"])
+
     def test_a_name_selects_groups_only_if_nothing_else_matches(self):
         self.expect("-R ^s", ["story", "story.slow"])
         self.expect("-R web", ["web"])
