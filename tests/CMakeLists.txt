@@ -131,7 +131,6 @@ declare_test(tidy.declared_facts quick FOLDER tidy COMMAND Python3::Interpreter 
 declare_test(tidy.replay_systems quick FOLDER tidy COMMAND Python3::Interpreter "${tests}/tidy/replay_systems_test.py")
 declare_test(explain.remedies slow FOLDER explain BUILDS netsplit COMMAND Python3::Interpreter "${tests}/explain/remedies_test.py" ${program})
 set(answers FOLDER explain BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/explain/random_answers_test.py" ${program})
-declare_test(explain.answers slow ${answers} 3)
 declare_test(explain.answers.all sweeps ${answers} 15)
 declare_test(report.endings quick FOLDER report BUILDS netsplit COMMAND Python3::Interpreter "${tests}/report/endings_test.py" ${program})
 declare_test(batch.invariance slow FOLDER batch BUILDS netsplit COMMAND Python3::Interpreter "${tests}/batch/invariance_test.py" ${program})
@@ -146,7 +145,7 @@ declare_test(databases.files sweeps ${databases} Files Patroni)
 declare_test(databases.layouts sweeps ${databases} Layouts Prices)
 declare_test(databases.storms sweeps ${databases} Storms)
 set(readers FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${tests}/clusters/review/readers_test.py" ${program})
-declare_test(review.readers slow ${readers} Precedence Counts Wrappers Verdicts)
+declare_test(review.readers sweeps ${readers} Precedence Counts Wrappers Verdicts)
 declare_test(review.pekko sweeps ${readers} Pekko)
 declare_test(review.unknown_keys sweeps ${readers} UnknownKeys)
 set(real_logs FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${tests}/clusters/incident/real_logs_test.py" ${program})
@@ -219,7 +218,7 @@ declare_test(scripts.caches slow FOLDER scripts NEEDS ccache clang-tidy-22 COMMA
 
 # What somebody has who installed it. The target `all` also checks that the benchmarks compile.
 set(installed FOLDER installed BUILDS all COMMAND)
-declare_test(installed slow ${installed} "${tests}/installed/installed.sh" "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}"
+declare_test(installed sweeps ${installed} "${tests}/installed/installed.sh" "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}"
              PROPERTIES COST 100)
 declare_test(installed.fetched packages NEEDS git ${installed} "${tests}/installed/fetched.sh" ${program} "${PROJECT_SOURCE_DIR}")
 declare_test(installed.window packages NEEDS window ${installed} "${tests}/installed/window.sh" "${PROJECT_BINARY_DIR}")

@@ -43,7 +43,7 @@ set(cli_slow BUILDS netsplit_families)
 set(run_libraries rt)  # timer_create(), before glibc 2.34
 set(gui_libraries netsplit_gui_model)
 # The group `sweeps` runs the slow cases of these folders.
-set(folders_too_slow_for_ci gui)
+set(folders_too_slow_for_ci cli clusters gui)
 # The commands of the documentation write pages and take screenshots.
 set(docs_slow BUILDS netsplit_page)
 if(NETSPLIT_GUI OR NETSPLIT_CONFIGURATIONS)
@@ -109,7 +109,7 @@ if(NETSPLIT_GUI)
   set_source_files_properties(gui/window/main.cpp gui/window/trouble_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 set(in_window FOLDER gui/window NEEDS window)
-declare_cases(window slow netsplit_gui_tests "~[sweep]~[.]" ${in_window} PROPERTIES COST 100)
+declare_cases(window sweeps netsplit_gui_tests "~[sweep]~[.]" ${in_window} PROPERTIES COST 100)
 declare_cases(window.scenarios slow netsplit_gui_tests "[sweep]" ${in_window} PROPERTIES COST 50)
 declare_cases(sweep.window sweeps netsplit_gui_tests "[sweep]" ${in_window} ${all_scenarios} COST 100)
 

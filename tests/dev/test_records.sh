@@ -12,6 +12,7 @@ inputs_of() {
     quick | slow) echo "${product[@]}" tests notebooks docs ./*.md Dockerfile .dockerignore .github .ci ;;  # They check the manual.
     acceptance) echo "${product[@]}" tests docs/trust/published-values.md ;;
     sanitizers) echo "${product[@]}" tests/{CMakeLists.txt,*.cmake,golden,fuzz,data} ;;
+    sweeps) echo "${product[@]}" tests notebooks docs/extending/library.md ;;
     debian13) echo "${product[@]}" tests Dockerfile .dockerignore docs/docker.md ;;
     packages) echo "${product[@]}" tests notebooks .github docs/extending/{own-project,library}.md ;;
     tools) echo "${product[@]}" tests docs/reference/outputs.md ;;
