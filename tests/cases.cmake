@@ -69,7 +69,7 @@ foreach(folder IN LISTS folders)
   target_link_libraries(${folder}_cases PUBLIC ${${folder}_libraries} netsplit_test_support)
   compile_quickly(${folder}_cases)
   # If two files of a unit define the same name, rename one of them.
-  unity(${folder} ${sources} MOST ${netsplit_test_unit})
+  unity(${folder} ${sources} MOST ${netsplit_small_unit})
   use_units(${folder}_cases)
   target_link_libraries(netsplit_tests PRIVATE ${folder}_cases)
 
@@ -103,7 +103,7 @@ if(NETSPLIT_GUI)
   target_link_libraries(netsplit_gui_tests PRIVATE netsplit_gui_window netsplit_test_support netsplit_program_paths Qt6::Test)
   target_compile_options(netsplit_gui_tests PRIVATE ${least_optimised})
   add_dependencies(netsplit_gui_tests netsplit netsplit_gui)
-  unity(window ${window_tests} MOST ${netsplit_test_unit})
+  unity(window ${window_tests} MOST ${netsplit_small_unit})
   use_units(netsplit_gui_tests)
   # The runner's main, and a test with a protocol of its own, whose CHECK is not Catch2's.
   set_source_files_properties(gui/window/main.cpp gui/window/trouble_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

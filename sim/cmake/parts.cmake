@@ -4,9 +4,7 @@
 # NETSPLIT_UNITY is on. A compiler spends much of its time on headers and templates, so few large units are the fastest.
 # docs/developing/build.md has the times.
 
-# The largest number of sources in a unit of tests.
-set(netsplit_test_unit 36 CACHE INTERNAL "")
-# The largest number of sources in any unit if NETSPLIT_SMALL_UNITS is on.
+# The largest number of sources in a unit of tests, and in any unit if NETSPLIT_SMALL_UNITS is on.
 set(netsplit_small_unit 17 CACHE INTERNAL "")
 
 # unity(NAME source… [MOST N]): puts the sources into the unit NAME_0. With MOST, they form the units NAME_0, NAME_1, …, which
