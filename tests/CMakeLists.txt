@@ -216,6 +216,8 @@ declare_test(scripts.performance_page slow FOLDER scripts BUILDS netsplit NEEDS 
              COMMAND Python3::Interpreter "${tests}/scripts/performance_page_test.py" ${program})
 declare_test(scripts.caches slow FOLDER scripts NEEDS ccache clang-tidy-22 COMMAND Python3::Interpreter "${tests}/scripts/caches_test.py")
 
+declare_test(search_path quick FOLDER installed BUILDS netsplit netsplit_page
+             COMMAND "${tests}/installed/search_path.sh" $<TARGET_FILE_DIR:netsplit>)
 # What somebody has who installed it. The target `all` also checks that the benchmarks compile.
 set(installed FOLDER installed BUILDS all COMMAND)
 declare_test(installed sweeps ${installed} "${tests}/installed/installed.sh" "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}"

@@ -27,7 +27,7 @@ objects_of(drawing_objects gui_drawing gui_run_pages)
 objects_of(page_objects page_cli cli_shell cli_page)
 add_executable(netsplit_page ${netsplit_optimised_objects} ${drawing_objects} ${page_objects})
 target_link_libraries(netsplit_page PRIVATE netsplit_gui_model)
-set_target_properties(netsplit_page PROPERTIES OUTPUT_NAME netsplit-page RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+set_target_properties(netsplit_page PROPERTIES OUTPUT_NAME netsplit-page)
 
 # The same without what it simulates, as netsplit_main is the program.
 add_library(netsplit_page_main STATIC ${page_objects})

@@ -26,7 +26,7 @@ objects_of(drawing_objects gui_drawing gui_run_pages)
 set(netsplit_window_objects ${netsplit_optimised_objects} ${drawing_objects} ${window_objects} CACHE INTERNAL "")
 add_executable(netsplit_gui ${netsplit_window_objects} $<TARGET_OBJECTS:netsplit_gui_main>)
 target_link_libraries(netsplit_gui PRIVATE netsplit_gui_window)
-set_target_properties(netsplit_gui PROPERTIES OUTPUT_NAME netsplit-gui RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}")
+set_target_properties(netsplit_gui PROPERTIES OUTPUT_NAME netsplit-gui)
 
 # The window without what it simulates, as netsplit_main is the program.
 add_library(netsplit_window STATIC $<TARGET_OBJECTS:netsplit_gui_main> ${window_objects})

@@ -19,8 +19,8 @@ add_custom_target(netsplit_pages ALL DEPENDS "${pages}/netsplit.1.gz")
 file(CREATE_LINK netsplit.1.gz "${pages}/netsplit-page.1.gz" SYMBOLIC)
 
 include("${CMAKE_CURRENT_LIST_DIR}/runtime.cmake")
-install_runtime(netsplit netsplit_page)
-install(TARGETS netsplit netsplit_page RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}" COMPONENT program)
+install_program(netsplit program)
+install_program(netsplit_page program)
 # The simulator of live pages, where the preset `web` has built it: pages are made without emscripten then.
 set(engine "${PROJECT_SOURCE_DIR}/build/web/netsplit-engine.js")
 if(DEFINED ENV{NETSPLIT_ENGINE})  # From ./netsplit, which may build elsewhere.
@@ -77,15 +77,15 @@ configure_package_config_file("${CMAKE_CURRENT_LIST_DIR}/netsplitConfig.cmake.in
 write_basic_package_version_file("${PROJECT_BINARY_DIR}/netsplitVersion.cmake" COMPATIBILITY AnyNewerVersion)
 install(FILES "${PROJECT_BINARY_DIR}/netsplitVersion.cmake" "${CMAKE_CURRENT_LIST_DIR}/netsplitConfigVersion.cmake"
         DESTINATION "${config_dir}" COMPONENT dev)
-set(helpers program.cmake registries.cmake file_libraries.cmake outside_words.cmake outside_words.awk own_build.cmake)
+set(helpers program.cmake registries.cmake file_libraries.cmake outside_words.cmake outside_words.awk own_build.cmake
+    search_path.cmake)
 list(TRANSFORM helpers PREPEND "${PROJECT_SOURCE_DIR}/sim/cmake/")
 install(FILES "${PROJECT_BINARY_DIR}/netsplitConfig.cmake" ${helpers} DESTINATION "${config_dir}" COMPONENT dev)
 
 set(components program dev)
 if(NETSPLIT_GUI)
   list(APPEND components window window-dev)
-  install_runtime(netsplit_gui)
-  install(TARGETS netsplit_gui RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}" COMPONENT window)
+  install_program(netsplit_gui window)
   install(FILES "${CMAKE_CURRENT_LIST_DIR}/netsplit.desktop" DESTINATION "${shared}/applications" COMPONENT window)
   set(help_page "${CMAKE_CURRENT_LIST_DIR}/help_page.awk")
   add_custom_command(OUTPUT "${pages}/netsplit-gui.1.gz" DEPENDS netsplit_gui "${help_page}" VERBATIM

@@ -57,7 +57,7 @@ have() {  # Is what the package brings there? Asked of the machine, which need n
     slurm-client) command -v sbatch ;;
     slurmctld | slurmd) test -x "/usr/sbin/$1" ;;
     jupyter-nbconvert | mypy | black | flake8) test -x "/usr/bin/$1" ;;
-    python3-*) /usr/bin/python3 -c "import importlib.util as u, sys; sys.exit(not u.find_spec('${1#python3-}'))" ;;
+    python3-*) /usr/bin/python3 -I -c "import importlib.util as u, sys; sys.exit(not u.find_spec('${1#python3-}'))" ;;
     debian-archive-keyring) compgen -G "/usr/share/keyrings/debian-archive-keyring.*" ;;
     fonts-inter) compgen -G "/usr/share/fonts/*/inter*/Inter*" || ! uses_apt ;;
     fonts-dejavu-core) compgen -G "/usr/share/fonts/*/dejavu*/DejaVuSans.ttf" || ! uses_apt ;;

@@ -72,7 +72,9 @@ for name in deployment pod; do
   for ending in hpp cpp; do sed "$rename" protocols/my_raft/my_raft.$ending >protocols/$name/$name.$ending; done
   sed "$rename" scenarios/my-raft.json >scenarios/own-$name.json
 done
-cmake -S . -B build -G Ninja >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
+# CMake would pad the search path of a program that is installed with another one.
+echo 'install(TARGETS mine)' >>CMakeLists.txt
+cmake -S . -B build -G Ninja "-DCMAKE_INSTALL_RPATH=$there/mine/lib" >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
 cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
 build/mine check scenarios/my-raft.json scenarios/own-*.json
 build/mine run arena/3-2 --set split-brain.strategy=my-rule --quiet || [[ $? == 1 ]]
@@ -97,6 +99,12 @@ cmake -S . -B build -G Ninja >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
 cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
 build/story | tee said
 [[ $(grep -c '^seed' said) == 10 ]] || fail 'ten seeds have ten lines'
+
+echo '— no program searches the current folder for libraries'
+"$sources/tests/installed/search_path.sh" "$build" "$there"
+mkdir submissions && (cd submissions && touch libz.so.1 libstdc++.so.6 libc.so.6 && netsplit --version && "$build/netsplit" --version)
+
+echo '— the headers'
 while read -r header; do
   [[ -f $there/usr/include/netsplit/$header ]] || fail "the released header $header is not installed"
 done < <(cat "$sources"/tests/compat/*/headers.list)

@@ -22,6 +22,7 @@ netsplit new protocol my-raft
 sed -i 's/netsplit_program(mine)/netsplit_program(mine WINDOW)/' CMakeLists.txt
 cmake -S . -B build -G Ninja >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
 cmake --build build --target mine mine-gui >"$there/log" || { cat "$there/log"; exit 1; }
+"$(dirname -- "$0")/search_path.sh" "$there"
 build/mine gui scenarios/my-raft.json --screenshot raft.png
 [[ $(head -c 4 raft.png) == $'\x89PNG' ]] || fail 'the window drew no picture'
 build/mine-gui scenarios/my-raft.json --html raft.html
