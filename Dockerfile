@@ -2,17 +2,15 @@
 FROM debian:13 AS build
 # With git, the program records its commit in every result. ./netsplit installs the other packages.
 RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates git
-# Debian 13 has older versions of g++, CMake and Node.js than netsplit needs.
+# With micromamba, ./netsplit fetches newer versions of g++, CMake and emscripten than Debian 13 has.
 COPY --from=mambaorg/micromamba:2 /bin/micromamba /usr/local/bin/
-COPY sim/install/toolchain.sh /usr/local/bin/
-RUN toolchain.sh
 WORKDIR /netsplit
 COPY . .
 # The number of compilers that run at once. Default: as many as the cores and the memory allow.
 ARG JOBS=
 RUN CMAKE_BUILD_PARALLEL_LEVEL=$JOBS ./netsplit build release
 RUN CMAKE_BUILD_PARALLEL_LEVEL=$JOBS ./netsplit build web netsplit_engine
-RUN cmake --install build/release --component program --prefix /installed --strip
+RUN ~/.cache/netsplit/tools/cmake-*/bin/cmake --install build/release --component program --prefix /installed --strip
 
 FROM debian:13
 RUN apt-get update && apt-get install -y --no-install-recommends libfmt10 libpugixml1v5 libsqlite3-0 \

@@ -3,7 +3,7 @@
 package_for_debian() {
   [[ ! $conda_prefix ]] || refuse "Debian packages need Debian's libraries. Leave the conda environment, or add --portable." \
     'los paquetes Debian necesitan las bibliotecas de Debian. Salga del entorno de conda o añada --portable.'
-  need "${to_build_window[@]}" dpkg-dev file emscripten node-js-yaml
+  need "${to_build_window[@]}" dpkg-dev file
   build_web netsplit_engine
   # A packager may have configured a build with other options.
   local preset=release folder=$builds/package
@@ -41,11 +41,8 @@ package_portable() {  # package_portable [ENGINE]
   if (($#)); then
     [[ -f $1 ]] && grep -q '^const netsplitEngine = ' -- "$1" ||
       refuse '--engine needs the path of a built netsplit-engine.js.' '--engine necesita la ruta de un netsplit-engine.js compilado.'
-  elif can_build_engine; then
-    build_web netsplit_engine
   else
-    refuse 'the archive needs the simulator for browsers. Run `./netsplit build web netsplit_engine` on Debian, outside the environment. Then pass its netsplit-engine.js with --engine FILE.' \
-      'el paquete necesita el simulador para navegadores. Ejecute `./netsplit build web netsplit_engine` en Debian, fuera del entorno. Después indique su netsplit-engine.js con --engine ARCHIVO.'
+    build_web netsplit_engine
   fi
   record_profile
   build portable netsplit netsplit_page netsplit_pages netsplit_news netsplit_changelog

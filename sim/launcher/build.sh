@@ -14,23 +14,44 @@ failed() {  # failed LOG WHAT: the errors or else the end of the log, and the re
   exit 2
 }
 
+# first_options PRESET: prints the options for CMake that a new build folder gets, one in each line.
+first_options() {
+  local gcc
+  case $1 in
+    web) engine_options ;;
+    asan | fuzz | clang-debug)
+      gcc=$(gcc_folder)
+      printf '%s\n' "-DCMAKE_CXX_FLAGS=\"--gcc-install-dir=$gcc\"" \
+        "-DCMAKE_EXE_LINKER_FLAGS=\"-Wl,-rpath,$(dirname -- "$(readlink -f -- "$(g++ -print-file-name=libstdc++.so)")")\"" ;;
+  esac
+}
+
+# is_foreign PRESET: succeeds if the folder was configured for a checkout at another place, or for another emscripten.
+is_foreign() {
+  local dir=$builds/$1
+  [[ -f $dir/CMakeCache.txt ]] || return
+  ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$here" "$dir/CMakeCache.txt" ||
+    [[ $1 == web && $(cat -- "$dir/.emscripten" 2>/dev/null) != "$(readlink -f -- "$(command -v em++)")" ]]
+}
+
 configure() {  # configure PRESET [-DNAME=VALUE…]: runs CMake in a new build folder, or to change an option.
   local preset=$1 dir=$builds/$1 log=$builds/$1/build.log with=("${@:2}") option
-  # A checkout that was copied or moved brings a build that belongs to another place.
-  if [[ -f $dir/CMakeCache.txt ]] && ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$here" "$dir/CMakeCache.txt"; then
-    find "$dir" -mindepth 1 ! -name .lock ! -name build.log -delete
-  fi
+  ! is_foreign "$preset" || find "$dir" -mindepth 1 ! -name .lock ! -name build.log -delete
   [[ -f $dir/build.ninja ]] || rm -f -- "$dir/CMakeCache.txt"
-  # If ccache was installed after the first build of the tests, it replaces the precompiled headers.
-  if [[ $preset == test ]] && have ccache && grep -qs =CCACHE-NOTFOUND "$dir/CMakeCache.txt"; then with+=(-UNETSPLIT_PRECOMPILE); fi
   # The acceptance tests may have configured the build before Catch2 was installed.
   if grep -qs =Catch2_DIR-NOTFOUND "$dir/CMakeCache.txt" && have catch2; then with+=(-UCatch2_DIR); fi
+  # Each of these options compiles everything again, so the folder can also begin to use a ccache that was installed later.
   for option in NETSPLIT_WERROR NETSPLIT_PRECOMPILE NETSPLIT_SMALL_UNITS; do
-    [[ ! ${!option:-} ]] || grep -qsxF "$option:BOOL=${!option}" "$dir/CMakeCache.txt" || with+=("-D$option=${!option}")
+    [[ ! ${!option:-} ]] || grep -qsxF "$option:BOOL=${!option}" "$dir/CMakeCache.txt" || with+=(-UCCACHE "-D$option=${!option}")
   done
   [[ ! -f $dir/build.ninja || ${with[*]} ]] || return 0
-  [[ -f $dir/build.ninja ]] || tell 'preparing a first build in' 'preparando la primera compilación en' "$dir"
-  (cd -- "$here" && cmake --preset "$preset" -B "$dir" "${with[@]}") >"$log" 2>&1 9>&- ||
+  if [[ ! -f $dir/build.ninja ]]; then
+    tell 'preparing a first build in' 'preparando la primera compilación en' "$dir"
+    mapfile -t -O ${#with[@]} with < <(first_options "$preset")
+    [[ $preset != web ]] || readlink -f -- "$(command -v em++)" >"$dir/.emscripten"
+  fi
+  # By itself, CMake takes c++, which can be older than g++.
+  (cd -- "$here" && CXX=${CXX:-g++} cmake --preset "$preset" -B "$dir" "${with[@]}") >"$log" 2>&1 9>&- ||
     failed "$log" "cmake --preset $preset"
 }
 
@@ -53,8 +74,6 @@ build() {  # build PRESET [TARGET…]: configures when that was not done here ye
     tell "waiting for another ./netsplit that builds $preset" "esperando a que otro ./netsplit termine de compilar $preset"
     flock 9
   fi
-  # Debian's emscripten has modules there that another node than Debian's does not look for.
-  [[ $preset != web ]] || export NODE_PATH=/usr/share/nodejs
   local with=() families=''
   ! needs_window "$@" || grep -qs '^NETSPLIT_GUI:BOOL=ON' "$dir/CMakeCache.txt" || with=(-DNETSPLIT_GUI=ON)
   [[ $command/$preset != test/release ]] || grep -qs '^NETSPLIT_TESTS:BOOL=ON' "$dir/CMakeCache.txt" ||

@@ -1,4 +1,4 @@
-# Builds in a conda environment, for ./netsplit. Needs $here, $builds, need, build and command_line.sh.
+# Builds in a conda environment, for ./netsplit. Needs $here, $builds and command_line.sh.
 
 # An environment counts only if it has the compiler. Many users have an active environment for other work.
 conda_prefix=''
@@ -16,7 +16,7 @@ conda_command() {  # conda_command create|update: prints the command that provid
   printf '%s env %s -f %q && %s activate netsplit' "$tool" "$1" "${file#"$PWD/"}" "$tool"
 }
 
-is_in_environment_file() { [[ " ${to_build_window[*]} ${to_test[*]} nodejs npm patchelf " == *" $1 "* ]]; }
+is_in_environment_file() { [[ " ${to_build_window[*]} ${to_test[*]} patchelf " == *" $1 "* ]]; }
 
 suggest_conda() {  # suggest_conda PACKAGE…: prints the command if it provides these Debian packages, and exits with 2.
   local package verb=create
@@ -26,25 +26,7 @@ suggest_conda() {  # suggest_conda PACKAGE…: prints the command if it provides
     exit 2
   done
   [[ ${conda_prefix##*/} != netsplit ]] || verb=update
-  tell 'conda-forge has the compiler and the libraries, and needs no root (docs/install.md):' \
-    'conda-forge tiene el compilador y las bibliotecas, y no necesita root (docs/install.md):' "$(conda_command $verb)"
+  tell 'conda-forge has all libraries, and needs no root (docs/install.md):' \
+    'conda-forge tiene todas las bibliotecas, y no necesita root (docs/install.md):' "$(conda_command $verb)"
   exit 2
-}
-
-# The simulator for browsers needs Debian's emscripten and headers, also in a conda environment.
-with_system_tools() (
-  if [[ $conda_prefix ]]; then
-    export PATH=${PATH//"$conda_prefix/bin:"/} NETSPLIT_NO_APT=1
-    unset CXX CXXFLAGS LDFLAGS CMAKE_PREFIX_PATH
-    builds=$system_builds conda_prefix=''
-  fi
-  "$@"
-)
-
-can_build_engine() { [[ ! $conda_prefix ]] || with_system_tools need "${to_build[@]}" emscripten node-js-yaml 2>/dev/null; }
-
-build_web() {  # build_web [TARGET…]
-  can_build_engine || suggest_conda emscripten
-  with_system_tools need "${to_build[@]}" emscripten node-js-yaml || exit
-  with_system_tools build web "$@" || exit
 }

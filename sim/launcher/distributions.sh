@@ -6,8 +6,8 @@ release_field() { cat /etc/os-release 2>/dev/null | sed -n "s/^$1=//p" | tr -d "
 is_old_release() { [[ " $(release_field '\(UBUNTU\|VERSION\)_CODENAME' | tr '\n' ' ')" =~ \ (bionic|focal|jammy|buster|bullseye)\  ]]; }
 
 refuse_old_release() {
-  tell "$(release_field PRETTY_NAME) lacks the library SQLiteCpp. apt-get has all packages in Ubuntu 24.04, Debian 12 and newer releases." \
-    "$(release_field PRETTY_NAME) no incluye la biblioteca SQLiteCpp. apt-get tiene todos los paquetes a partir de Ubuntu 24.04 y Debian 12."
+  tell "$(release_field PRETTY_NAME) lacks the library SQLiteCpp. apt-get has all libraries in Ubuntu 24.04, Debian 12 and newer releases." \
+    "$(release_field PRETTY_NAME) no incluye la biblioteca SQLiteCpp. apt-get tiene todas las bibliotecas a partir de Ubuntu 24.04 y Debian 12."
   tell 'use the portable archive, which needs no compiler (docs/install.md), or use conda.' \
     'use el paquete portable, que no necesita compilador (docs/install.md), o bien conda.'
   suggest_conda
@@ -17,8 +17,8 @@ is_fedora() { [[ $(release_field ID) == fedora ]]; }
 
 fedora_name() {  # fedora_name DEBIAN_PACKAGE: fails if the name is not known.
   case $1 in
-    cmake | ninja-build | python3 | bubblewrap | ccache | clang | elixir | nodejs | npm | git) echo "$1" ;;
-    g++) echo gcc-c++ ;;
+    ninja-build | binutils | python3 | bubblewrap | ccache | elixir | git) echo "$1" ;;
+    libc6-dev) echo glibc-devel ;;
     libboost-graph-dev) echo boost-devel ;;
     libfmt-dev) echo fmt-devel ;;
     nlohmann-json3-dev) echo json-devel ;;

@@ -8,6 +8,8 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
   ./netsplit setup [PAQUETE…]     instala los paquetes de desarrollo, o PAQUETE…
   ./netsplit build [PRESET]       compila netsplit, o un preset de
                                   CMakePresets.json. Por defecto, release
+  ./netsplit build test           compila, con avisos, todo lo que prueba la
+                                  integración continua
   ./netsplit test --acceptance    contrasta el programa con ejecuciones y
                                   medidas guardadas. Solo compila el programa
   ./netsplit test [CARPETA…]      compila y ejecuta las pruebas rápidas, o las
@@ -21,8 +23,8 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
   ./netsplit test --write [CARPETA…]
                                   guarda la salida actual en NOMBRE_test.txt
   ./netsplit test --all [GRUPO…]  ejecuta todo lo que aún no se ha superado, o
-                                  el GRUPO: sanitizers, sweeps, web, compilers,
-                                  debian13, packages, tools
+                                  el GRUPO: sanitizers, sweeps, web, packages,
+                                  tools. El grupo release hay que nombrarlo
   ./netsplit test --all --status  enumera los grupos y su último commit correcto
   ./netsplit asan [CARPETA…]      ejecuta las pruebas con AddressSanitizer y
                                   UndefinedBehaviorSanitizer
@@ -38,15 +40,15 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
   ./netsplit fmt [--check]        da formato al código. --check: solo enumera
                                   los archivos que lo necesitan
   ./netsplit tidy [ARCHIVO…]      pasa clang-tidy a ARCHIVO… Por defecto, a todo
-  ./netsplit tidy --new           ejecuta el análisis estático de la integración
-                                  continua
+  ./netsplit tidy --new [--write] ejecuta el análisis estático de la integración
+                                  continua. --write: anota el commit analizado
   ./netsplit package              crea paquetes Debian en build/package
   ./netsplit package --portable [--engine ARCHIVO]
                                   crea un paquete para Linux con glibc 2.28 o
                                   posterior. ARCHIVO: un netsplit-engine.js
   ./netsplit clean                borra todo lo compilado
 
-  NETSPLIT_NO_APT=1               no instala nada; solo enumera lo que falta
+  NETSPLIT_NO_APT=1               no instala ni descarga; enumera lo que falta
   NETSPLIT_BUILD_DIR=DIR          compila en DIR. Por defecto, en build/
   CMAKE_BUILD_PARALLEL_LEVEL=N    usa N compiladores a la vez. Por defecto, uno
                                   por núcleo y por cada 1,5 GB de memoria libre

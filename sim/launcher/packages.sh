@@ -1,5 +1,5 @@
 # Finds and installs the packages that a command needs, for ./netsplit. Needs command_line.sh, conda.sh, distributions.sh and
-# versions.sh.
+# tools.sh.
 
 # As in CMake, CXX may have several words: "ccache g++".
 compiler() { if command -v "${CXX:-g++}" >/dev/null; then "${CXX:-g++}" "$@"; else ${CXX:-g++} "$@"; fi; }
@@ -18,9 +18,10 @@ uses_apt() { [[ ! $conda_prefix && ${NETSPLIT_NO_APT:-0} == 0 ]] && command -v a
 
 have() {  # Is what the package brings there? Asked of the machine, which need not be a Debian.
   case $1 in
-    g++) compiler --version ;;
+    g++ | cmake | nodejs | emscripten) has_tool "$1" ;;
+    libc6-dev) header stdio.h ;;
+    binutils) command -v ar ;;
     ninja-build) command -v ninja ;;
-    clang) command -v clang++ ;;
     libboost-graph-dev) header boost/graph/adjacency_list.hpp ;;
     libfmt-dev) header fmt/format.h ;;
     nlohmann-json3-dev) header nlohmann/json.hpp ;;
@@ -45,9 +46,6 @@ have() {  # Is what the package brings there? Asked of the machine, which need n
     graphviz) command -v dot ;;
     webkit2gtk-driver) command -v WebKitWebDriver ;;
     xvfb) command -v xvfb-run ;;
-    emscripten) command -v em++ ;;
-    nodejs) command -v node ;;
-    npm) command -v npm ;;
     node-js-yaml) [[ -f /usr/share/nodejs/js-yaml/dist/js-yaml.min.js ]] ;;
     libjs-codemirror) [[ -f /usr/share/javascript/codemirror/lib/codemirror.js ]] ;;
     node-typescript) command -v tsc ;;
@@ -61,7 +59,6 @@ have() {  # Is what the package brings there? Asked of the machine, which need n
     debian-archive-keyring) compgen -G "/usr/share/keyrings/debian-archive-keyring.*" ;;
     fonts-inter) compgen -G "/usr/share/fonts/*/inter*/Inter*" || ! uses_apt ;;
     fonts-dejavu-core) compgen -G "/usr/share/fonts/*/dejavu*/DejaVuSans.ttf" || ! uses_apt ;;
-    libc++-22-dev) clang++-22 -stdlib=libc++ -E -x c++ - <<<'#include <version>' ;;
     libclang-rt-22-dev) clang++-22 -fsanitize=address,undefined -x c++ - -o /dev/null <<<'int main() {}' ;;
     *) command -v "$1" ;;
   esac >/dev/null 2>&1
@@ -80,21 +77,21 @@ apt_get() {  # apt_get WORD…: runs apt-get for `need`, whose $sudo and $missin
 }
 
 need() {  # need PACKAGE…: installs those that are missing, or says which they are and ends with 2.
-  local package missing=() sudo=() obstacle=()
-  if [[ $1 == g++ && ${CXX:-} ]] && ! have g++; then
-    tell "CXX is \"$CXX\", which does not start. Install that compiler, or unset CXX." \
+  local package wanted_tools=() missing=() sudo=() obstacle=()
+  [[ $1 != g++ || ! ${CXX:-} ]] || compiler --version >/dev/null 2>&1 ||
+    refuse "CXX is \"$CXX\", which does not start. Install that compiler, or unset CXX." \
       "CXX vale \"$CXX\", que no se puede ejecutar. Instale ese compilador o borre la variable CXX."
-    suggest_conda
-  fi
-  check_versions installed "$@"
-  for package; do have "$package" || missing+=("$package"); done
+  # The compiler comes first, because it finds the headers.
+  for package; do ! is_tool "$package" || wanted_tools+=("$package"); done
+  need_tools "${wanted_tools[@]}"
+  for package; do is_tool "$package" || have "$package" || missing+=("$package"); done
   if ((${#missing[@]})); then
     [[ $(id -u) == 0 ]] || sudo=(sudo)
     if [[ $conda_prefix ]]; then
       obstacle=('this conda environment lacks the equivalents of these Debian packages:'
         'a este entorno de conda le faltan los equivalentes de estos paquetes de Debian:')
     elif [[ ${NETSPLIT_NO_APT:-0} != 0 ]]; then
-      die "missing: ${missing[*]} (NETSPLIT_NO_APT is set: nothing was installed)"
+      refuse_to_install "${missing[*]}"
     elif is_fedora; then
       refuse_on_fedora "${missing[@]}"
     elif [[ " ${missing[*]} " == *' libsqlitecpp-dev '* ]] && is_old_release; then
@@ -108,12 +105,11 @@ need() {  # need PACKAGE…: installs those that are missing, or says which they
     [[ ! ${obstacle[*]} ]] || { tell "${obstacle[@]}" "${missing[*]}"; suggest_conda "${missing[@]}"; }
     tell "installing ${missing[*]} (apt-get)" "instalando ${missing[*]} (apt-get)"
     apt_get update
-    check_versions offered "${missing[@]}"
     apt_get install --no-install-recommends "${missing[@]}"
   fi
 }
 
-to_build=(g++ cmake ninja-build libboost-graph-dev libfmt-dev nlohmann-json3-dev libcli11-dev
+to_build=(g++ cmake ninja-build binutils libc6-dev libboost-graph-dev libfmt-dev nlohmann-json3-dev libcli11-dev
   libpugixml-dev libsqlitecpp-dev libsqlite3-dev libarchive-dev zlib1g-dev libyaml-cpp-dev libutf8proc-dev)
 to_build_window=("${to_build[@]}" qt6-base-dev qt6-svg-dev qt6-translations-l10n fonts-dejavu-core fonts-inter)
 to_accept=("${to_build[@]}" python3)

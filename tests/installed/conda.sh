@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The tests that need conda-forge. FOLDER keeps the environment and the build, so a second run compiles only the changes.
 #   conda.sh build FOLDER            a user without root runs the README's commands and the window
-#   conda.sh archive FOLDER ENGINE   that user packs the portable archive, which then runs in a bare Debian 13
+#   conda.sh archive FOLDER          that user packs the portable archive, which then runs in a bare Debian 13
 #   conda.sh workflows FOLDER        actionlint checks the GitHub workflows
 # Without micromamba, it exits with 77, which ctest counts as skipped. So does `archive` without root's rights.
 set -Eeuo pipefail
@@ -18,7 +18,7 @@ if [[ $(id -u) == 0 ]]; then
   chown $user -- "$home"
   as_user=(setpriv --reuid "$user" --regid "$user" --clear-groups)
 fi
-as_user+=(env -i "HOME=$home" "MAMBA_ROOT_PREFIX=$home/mamba" PATH=/usr/bin:/bin LC_ALL=C.UTF-8 CCACHE_DISABLE=1)
+as_user+=(env -i "HOME=$home" "MAMBA_ROOT_PREFIX=$home/mamba" "MAMBA_EXE=$micromamba" PATH=/usr/bin:/bin LC_ALL=C.UTF-8 CCACHE_DISABLE=1)
 "${as_user[@]}" test -w "$home" -a -x "$micromamba" || skip "an ordinary user cannot reach $home or $micromamba"
 netsplit() { "${as_user[@]}" "$micromamba" run -n netsplit "$home/netsplit/netsplit" "$@"; }
 cd -- "$home"
@@ -44,10 +44,10 @@ in_bare_system() {
   unshare --mount-proc --root="$home/bare" --wd=/course -S $user -G $user env -i PATH=/usr/bin LC_ALL=C.UTF-8 HOME=/course "$@"
 }
 
-archive() {  # archive ENGINE
+archive() {
   [[ $(id -u) == 0 ]] || skip 'only root can create a second system'
   local packed unpacked='/opt/my tools' glibc=("$prefix"/*/sysroot/lib64)
-  packed=$(netsplit package --portable --engine "$1")
+  packed=$(netsplit package --portable)
   rm -rf --one-file-system bare
   mmdebstrap --mode=root --variant=essential --dpkgopt=force-unsafe-io trixie bare >bare.log 2>&1 ||
     skip "Debian 13 could not be created; the log is in $home/bare.log"
@@ -73,7 +73,7 @@ archive() {  # archive ENGINE
     >bare/course/application.conf
   { "${netsplit[@]}" review application.conf --nodes 3 --details || [[ $? == 1 ]]; } | grep keep-majority
   "${netsplit[@]}" page netsplits/two-halves -o live.html
-  (($(stat -c %s bare/course/live.html) > $(stat -c %s "$1")))
+  (($(stat -c %s bare/course/live.html) > $(stat -c %s netsplit/build/conda-netsplit/web/netsplit-engine.js)))
   ls "bare$unpacked"/site/{index.html,run.html,netsplit-engine.js}
   "${netsplit[@]}" course
   "${netsplit[@]}" new protocol heartbeat --language python
@@ -90,4 +90,4 @@ workflows() {
   lint/bin/actionlint "$sources"/.github/workflows/*.yml
 }
 
-"$1" "${@:3}"
+"$1"

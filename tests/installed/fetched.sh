@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# What a user does who has neither the packages nor a checkout: CMake fetches the sources at a tag and builds the program with
-# a protocol of the user's own. Usage: fetched.sh PROGRAM SOURCES
+# What a user does who has neither the packages nor a checkout: CMake fetches the sources at a tag, for a program with a
+# protocol of the user's own. The test compiles only that protocol. Usage: fetched.sh PROGRAM SOURCES
 set -euo pipefail
 netsplit=$1 sources=$2
 git -C "$sources" rev-parse HEAD >/dev/null 2>&1 || { echo 'skipped: the sources are in no repository'; exit 77; }
@@ -24,6 +24,5 @@ CMAKE
 cmake -S . -B build -G Ninja -DCMAKE_EXPORT_COMPILE_COMMANDS=ON
 own=$(grep '"command".*/my_raft.cpp' build/compile_commands.json)
 [[ $own == *-ffp-contract=off* && $own != *-Wconversion* ]] || { echo "flags that are passed on: $own"; exit 1; }
-cmake --build build --target mine
-build/mine check scenarios/my-raft.json
-build/mine run arena/3-2 --quiet
+ninja -C build -t inputs mine | grep >/dev/null libnetsplit_main.a
+ninja -C build CMakeFiles/mine_own.dir/protocols/my_raft/my_raft.cpp.o

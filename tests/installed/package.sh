@@ -20,9 +20,12 @@ trap 'rm -rf --one-file-system -- "$root" "$root.debs"' EXIT
 cpack --config "$build/CPackConfig.cmake" -B "$root.debs" >"$root.log" 2>&1 || { cat "$root.log"; exit 1; }
 ! command -v lintian >/dev/null || lintian --fail-on error,warning "$root.debs"/*.deb
 cp -- "$root.debs"/*.deb "$tests/installed/your_own.sh" "$tests/real_programs/start_slurm.sh" "$root/srv"
-# The program must start without the compiler's libraries, so your_own.sh installs the toolchain only after that.
-. "$tests/toolchains/second_system.sh"
-offer_toolchain "$root"
+# The program must start without the compiler's libraries, so your_own.sh fetches the compiler only after that.
+mkdir -p -- "$root/srv/clone/sim"
+cp -- "$tests/../netsplit" "$root/srv/clone" && cp -r -- "$tests/../sim/launcher" "$root/srv/clone/sim"
+cp -L -- "$(command -v micromamba)" "$root/usr/local/bin"
+. "$tests/toolchains/certificates.sh"
+trust_like_host "$root"
 cp -- /etc/hosts "$root/etc/hosts"  # slurmd asks for the name of this machine
 # All that is started there ends with it.
 unshare --mount --pid --fork --kill-child env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C.UTF-8 HOME=/root bash -c '

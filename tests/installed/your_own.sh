@@ -13,7 +13,8 @@ cd /srv
 apt-get update >log 2>&1 || { tail -n 3 log; exit 77; }
 apt-get install -y ./netsplit_*.deb >log 2>&1 || { cat log; fail 'the package cannot be installed'; }
 netsplit run two-halves -q || fail 'the installed program does not run'
-{ apt-get install -y ca-certificates make && toolchain.sh; } >log 2>&1 || { cat log; fail 'the toolchain cannot be installed'; }
+{ apt-get install -y ca-certificates make && clone/netsplit setup g++ cmake binutils; } >log 2>&1 || { cat log; fail 'the tools cannot be fetched'; }
+eval "$(grep -o 'export PATH=.*' log)"
 folder=/srv/slurm
 . /srv/start_slurm.sh
 

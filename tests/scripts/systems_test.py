@@ -21,7 +21,6 @@ if [ "$1" = --preset ]; then : >"$4/build.ninja"; exit; fi
 echo "$4" >>"$HOME/jobs"
 [ ! -f "$HOME/most" ] || [ "$4" -le "$(/bin/cat "$HOME/most")" ] || { /bin/cat "$HOME/failure"; exit 1; }
 """
-APT_POLICY = "g++:\n  Installed: (none)\n  Candidate: 4:12.2.0-3"
 KILLED = "g++: fatal error: Killed signal terminated program cc1plus"
 
 
@@ -42,8 +41,9 @@ class System(unittest.TestCase):
         (self.home / name).write_text(f"{text}\n")
 
     def stand_in(self, name, script):
-        self.write(f"bin/{name}", f"#!/bin/sh\n{script}")
-        (self.home / "bin" / name).chmod(0o755)
+        file = os.path.normpath(f"bin/{name}")
+        self.write(file, f"#!/bin/sh\n{script}")
+        (self.home / file).chmod(0o755)
 
     def call(self, command, **variables):
         environment = {"PATH": f"{self.home}/bin:/usr/bin:/bin", "HOME": str(self.home), "LC_ALL": "C.UTF-8", **variables}
@@ -60,7 +60,7 @@ class Messages(System):
 
     def without_libraries(self, release):
         self.write("root/etc/os-release", release)
-        self.stand_in("g++", "exit 1")
+        self.stand_in("g++", '[ "$1" = -dumpversion ] && echo 16.2.0')
 
     def test_macos_is_sent_to_docker_or_the_browser(self):
         self.stand_in("uname", "echo Darwin")
@@ -94,26 +94,6 @@ class Messages(System):
         self.refused("./netsplit run x", r'^netsplit: CXX is "g\+\+-99", which does not start', CXX="g++-99")
         self.assertEqual(self.call("./netsplit build", CXX="env g++"), 0, self.message)
 
-    def test_an_old_tool_is_named_before_anything_is_installed(self):
-        self.stand_in("node", "echo v20.20.2")
-        self.refused("./netsplit setup npm", r"Node.js 26 or newer is needed, but this is version 20.20.2\.")
-        for version in ("3.25.1", "4.3.9"):
-            self.stand_in("cmake", f"echo cmake version {version}")
-            self.refused("./netsplit run x", rf"(?s)CMake 4.4 or newer is needed, but this is version {version}\..*env create")
-        self.stand_in("g++", "echo 12")
-        self.refused("./netsplit run x", r"(?s)g\+\+ 16 or newer is needed, but this is version 12\..*env create")
-        self.refused("./netsplit run x --lang es", r"hace falta g\+\+ 16 o posterior")
-
-    def test_an_old_compiler_of_apt_is_not_installed(self):
-        self.without_libraries("ID=debian\nVERSION_CODENAME=bookworm")
-        self.stand_in("sudo", 'case "$*" in *" install "*) touch "$HOME/installed"; exit 1 ;; esac')
-        self.stand_in("apt-cache", f"echo '{APT_POLICY}'")
-        self.refused("./netsplit run x", r"(?s)g\+\+ 16 or newer is needed, but apt-get has version 12.2.0\..*env create")
-        self.refused("./netsplit run x --lang es", "apt-get ofrece la versión 12.2.0")
-        self.stand_in("apt-cache", f"echo '{APT_POLICY.replace('12.2.0', '16.1.0')}'")
-        self.call("./netsplit run x")
-        self.assertTrue((self.home / "installed").exists(), self.message)
-
     def test_a_later_version_is_compared_by_its_numbers(self):
         self.stand_in("cmake", CMAKE.replace("4.4.0", "4.10.0"))
         self.assertEqual(self.call("./netsplit build"), 0, self.message)
@@ -126,7 +106,7 @@ class Messages(System):
     def test_fedora_gets_one_dnf_line_for_each_command(self):
         self.without_libraries("ID=fedora\nVERSION_ID=43")
         for command in ("run x", "test --acceptance", "test", "gui"):
-            self.refused(f"./netsplit {command}", r": sudo dnf install gcc-c\+\+ boost-devel( [\w-]+-devel)+\n$")
+            self.refused(f"./netsplit {command}", r": sudo dnf install glibc-devel boost-devel( [\w-]+-devel)+\n")
         self.refused("./netsplit setup no-such-package", "no Fedora package .*: no-such-package")
 
     def test_the_manual_has_the_dnf_line_that_the_script_prints(self):

@@ -50,9 +50,11 @@ echo "$3" >>"$(dirname "$0")/../ninja-calls"
   echo "${CXX:-g++} -MD -MF x.d -o $file.o -c $(readlink -f "$(dirname "$0")/..")/$file"
 done
 END
-printf '#!/bin/sh\n' >"$there/bin/em++"
+printf '#!/bin/sh\necho %s\n' 4.0.9 >"$there/bin/em++"
+printf '#!/bin/sh\necho %s\n' "'$there'" >"$there/bin/em-config"
+printf '#!/bin/sh\necho %s\n' 'wasm-opt version 123' >"$there/bin/wasm-opt"
 chmod +x "$there"/bin/*
-export PATH=$there/bin:$PATH NETSPLIT_NO_APT=1 LC_ALL=C.UTF-8
+export PATH=$there/bin:$PATH NETSPLIT_NO_APT=1 LC_ALL=C.UTF-8 XDG_CACHE_HOME=$there/cache
 unset NETSPLIT_BUILD_DIR NETSPLIT_WERROR CONDA_PREFIX NETSPLIT_PRECOMPILE NETSPLIT_SMALL_UNITS GLIBC_TUNABLES CI CMAKE_BUILD_PARALLEL_LEVEL
 cd -- "$there"
 netsplit() { ./netsplit "$@" 2>err; }
@@ -207,6 +209,14 @@ for words in '- -o page.html' 'x.json -o -' 'x.json --output=/dev/stdout'; do
   [[ $(wc -l <out) == 1 && $(<err) != *recorded* ]] || fail "written twice: page $words"
 done
 
+echo '— a build for browsers starts again with another emscripten'
+touch build/web/object.o
+netsplit build web netsplit_engine
+[[ -e build/web/object.o ]] || fail 'the same emscripten started the build again'
+mv bin/em++ em++ && ln -s ../em++ bin/em++
+netsplit build web netsplit_engine
+[[ ! -e build/web/object.o ]] || fail 'the objects of two emscriptens share a folder'
+
 echo "— flags may precede the wrapper's own commands"
 before=$(calls '--target netsplit$')
 [[ $(netsplit --lang=es page x.json -o -) == 'netsplit_page page --lang=es x.json -o -' ]] || fail 'page lost a flag'
@@ -258,7 +268,7 @@ for value in ON ON OFF; do NETSPLIT_PRECOMPILE=$value NETSPLIT_SMALL_UNITS=$valu
 [[ $(calls PRECOMPILE=ON) == 1 && $(calls PRECOMPILE=OFF) == 1 ]] || fail "cmake was called like this: $(<calls)"
 [[ $(calls SMALL_UNITS=ON) == 1 && $(calls SMALL_UNITS=OFF) == 1 ]] || fail "cmake was called like this: $(<calls)"
 
-echo '— a missing compiler or library names the command for conda-forge, and a conda environment never calls apt'
+echo '— a missing library names the command for conda-forge, and a conda environment never calls apt'
 printf '#!/bin/sh\ntouch "%s/apt-was-called"\nexit 1\n' "$there" | tee bin/sudo >bin/apt-get
 mkdir -p env/bin
 printf '#!/bin/sh\nexec "%s" "$@"\n' "$(command -v "${CXX:-g++}")" >env/bin/g++
@@ -273,7 +283,7 @@ in_conda build release netsplit_gui
 in_conda setup no-such-program && fail 'a missing program was accepted'
 [[ $(<err) != *environment.yml* ]] || fail 'the environment is suggested for a program that it lacks'
 CXX=no-such-compiler NETSPLIT_NO_APT=0 netsplit build && fail 'built without a compiler'
-holds "$(<err)" 'env create -f sim/install/environment.yml &&'
+holds "$(<err)" 'unset CXX'
 CONDA_PREFIX=$there/unrelated netsplit build
 [[ ! -e build/conda-unrelated ]] || fail 'an environment without a compiler changed the build'
 

@@ -169,7 +169,7 @@ function nativeReport(...words) {
 }
 
 async function main() {
-  assert.equal(spawnSync(path.join(home, "sim/launcher/pyodide.sh"), [process.env.NETSPLIT_PYODIDE], { stdio: "inherit" }).status, 0);
+  assert.equal(spawnSync(path.join(home, "sim/launcher/npm_package.sh"), ["pyodide", process.env.NETSPLIT_PYODIDE], { stdio: "inherit" }).status, 0);
   process.env.NETSPLIT_MANUAL = path.join(there, "manual");
   assert.equal(spawnSync(path.join(home, "docs/site/build.py"), [process.env.NETSPLIT_MANUAL], { stdio: "inherit" }).status, 0);
   const written = call("page", "--app", "--python", "--manual", path.join(home, "docs/examples/class"), "-o", path.join(there, "site"));

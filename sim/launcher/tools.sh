@@ -1,0 +1,101 @@
+# Finds the tools that distributions have only in older versions, for ./netsplit: g++, CMake, Node.js and emscripten. A tool
+# comes from PATH, or else from conda-forge. Needs command_line.sh, conda.sh and fetch.sh.
+
+tools=(g++ cmake nodejs emscripten)
+# All clones of a user share the fetched tools. A tool is complete if, and only if, its folder has bin/.
+tools_home=${XDG_CACHE_HOME:-${HOME:-$builds}/.cache}/netsplit/tools
+fetched_path=''  # The folders that use_fetched_tools has put into PATH, each followed by a colon.
+
+is_tool() { [[ " ${tools[*]} " == *" $1 "* ]]; }
+
+describe_tool() {  # describe_tool TOOL: sets title, least (a version), folder, and the approximate download_mb and disk_mb.
+  case $1 in
+    g++) title=g++ least=16 download_mb=200 disk_mb=900 ;;
+    cmake) title=CMake least=4.4 download_mb=60 disk_mb=250 ;;
+    nodejs) title=Node.js least=26 download_mb=50 disk_mb=250 ;;
+    emscripten) title=emscripten least=4 download_mb=480 disk_mb=2100 ;;
+  esac
+  folder=$tools_home/$1-$least
+}
+
+is_older() { [[ $(printf '%s\n' "$1" "$2" | sort -V | head -n 1) != "$2" ]]; }  # is_older VERSION LEAST
+
+first_version() { [[ $("$@" 2>/dev/null </dev/null) =~ [0-9]+(\.[0-9]+)* ]] && echo "${BASH_REMATCH[0]}"; }  # first_version COMMAND…
+
+version_of() {  # version_of TOOL: prints nothing if PATH lacks the tool, or a part that netsplit needs.
+  case $1 in
+    g++) first_version g++ -dumpversion ;;
+    cmake) first_version cmake --version ;;
+    nodejs) command -v npm >/dev/null && first_version node --version ;;
+    emscripten)
+      local version binaryen
+      version=$(first_version em++ -dumpversion) || return
+      # conda-forge's package of emscripten 4 brings a binaryen that cannot link its output.
+      binaryen=$(first_version "$(em-config BINARYEN_ROOT 2>/dev/null)/bin/wasm-opt" --version)
+      ! is_older "$version" 4 && is_older "$binaryen" "$least_binaryen" || echo "$version" ;;
+  esac
+}
+
+has_tool() {  # has_tool TOOL: succeeds if PATH has a version that is new enough.
+  local title least folder download_mb disk_mb
+  # CMake checks a compiler that CXX names, because it need not be g++.
+  [[ $1 != g++ || ! ${CXX:-} ]] || return 0
+  describe_tool "$1"
+  ! is_older "$(version_of "$1")" "$least"
+}
+
+use_fetched_tools() {  # Puts each fetched tool first in PATH, unless PATH has a version that is new enough.
+  local tool title least folder download_mb disk_mb
+  for tool in "${tools[@]}"; do
+    describe_tool "$tool"
+    # The libraries of a conda environment need its own compiler.
+    [[ -d $folder/bin && ! ($tool == g++ && $conda_prefix) ]] && ! has_tool "$tool" || continue
+    PATH=$folder/bin:$PATH fetched_path=$folder/bin:$fetched_path
+  done
+}
+
+list_tools() {  # list_tools TOOL…: prints "g++ 16 (found: 12), CMake 4.4".
+  local tool title least folder download_mb disk_mb version found list=''
+  translate found found 'tiene la versión'
+  for tool; do
+    describe_tool "$tool"
+    version=$(version_of "$tool")
+    list+=${list:+, }"$title $least${version:+ ($found $version)}"
+  done
+  echo "$list"
+}
+
+# explain_missing_tools TOOL…: prints the shortest way to the tools, for a system without a package manager for conda-forge.
+explain_missing_tools() {
+  local list install='"$SHELL" <(curl -L micro.mamba.pm/install.sh)'
+  list=$(list_tools "$@")
+  tell "these tools are missing or too old: $list. Install micromamba, and repeat your command in a new terminal. ./netsplit then fetches them, without root (docs/install.md):" \
+    "estas herramientas faltan o son demasiado antiguas: $list. Instale micromamba y repita el comando en otro terminal. ./netsplit las descargará sin necesidad de root (docs/install.md):" \
+    "$install"
+}
+
+refuse_to_install() {  # refuse_to_install LIST
+  refuse "missing: $1 (NETSPLIT_NO_APT is set: nothing was installed)" \
+    "falta: $1 (NETSPLIT_NO_APT está definida: no se ha instalado nada)"
+}
+
+need_tools() {  # need_tools TOOL…: fetches those that are missing or too old, or says how to get them and exits with 2.
+  local tool manager missing=()
+  for tool; do has_tool "$tool" || missing+=("$tool"); done
+  ((${#missing[@]})) || return 0
+  if [[ $conda_prefix && " ${missing[*]} " == *' g++ '* ]]; then
+    tell 'this conda environment needs' 'este entorno de conda necesita' "$(list_tools g++)"
+    suggest_conda
+  fi
+  [[ ${NETSPLIT_NO_APT:-0} == 0 ]] || refuse_to_install "$(list_tools "${missing[@]}")"
+  manager=$(package_manager) || { explain_missing_tools "${missing[@]}"; exit 2; }
+  for tool in "${missing[@]}"; do (fetch_tool "$tool" "$manager") || exit; done
+  use_fetched_tools
+  for tool in "${missing[@]}"; do
+    has_tool "$tool" || refuse "the fetched $tool does not start. To fetch it again, delete its folder in" \
+      "el $tool descargado no arranca. Para descargarlo de nuevo, borre su carpeta en" "$tools_home"
+  done
+}
+
+# Prints the folder that makes clang use the C++ library of g++. By itself, clang takes the system's older one.
+gcc_folder() { dirname -- "$(g++ -print-libgcc-file-name)"; }
