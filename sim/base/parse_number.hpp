@@ -9,6 +9,9 @@
 
 namespace netsplit {
 
+/// Replaces std::from_chars() for a double where the C++ library lacks it. gui/web/engine defines it.
+std::from_chars_result decimal_from_chars(const char* first, const char* last, double& value);
+
 /// Removes the number at the start of the text. If there is none, or if it does not fit, the text stays as it
 /// is. `base` applies only to integers.
 template <class Number>
@@ -17,7 +20,9 @@ std::optional<Number> take_number(std::string_view& text, [[maybe_unused]] int b
   const char *const first = std::to_address(text.begin()), *const last = first + text.size();
   std::from_chars_result read{};
   if constexpr (std::is_integral_v<Number>) read = std::from_chars(first, last, number, base);
-  else read = std::from_chars(first, last, number);
+  else if constexpr (requires { std::from_chars(first, last, number); })
+    read = std::from_chars(first, last, number);
+  else read = decimal_from_chars(first, last, number);
   if (read.ec != std::errc{}) return std::nullopt;
   text.remove_prefix(static_cast<std::size_t>(read.ptr - first));
   return number;

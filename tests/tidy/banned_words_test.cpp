@@ -46,7 +46,7 @@ const std::vector<Banned>& in_the_model() {
       {{"strtod", "strtof", "strtold", "atof(", "std::stod", "std::stof", "std::stold", "stod(", "stof(",
         "sscanf"},
        "std::from_chars",
-       {"gui/web/engine/older_libcxx.hpp"}},
+       {"gui/web/engine/decimal.cpp"}},
       {{"setlocale", "std::locale", "imbue("}, "no locale at all", {}},
       {{"printf", "sprintf", "snprintf", "fprintf", "std::to_string", "std::ostringstream",
         "std::stringstream", "std::format", "std::format_to"},

@@ -133,7 +133,7 @@ class Sources(unittest.TestCase):
 
     def test_small_jobs_have_one_place(self):
         for pattern, homes in {
-            r"from_chars|std::sto[dil]": {"sim/base/parse_number.hpp", "gui/web/engine/older_libcxx.hpp"},
+            r"from_chars|std::sto[dil]": {"sim/base/parse_number.hpp", "gui/web/engine/decimal.cpp"},
             r"<svg xmlns|<text ": {"sim/base/svg.cpp"},
             r"\b(set_loaded|load)_programs\(": {
                 f"sim/{stem}.{kind}pp" for stem in ("node/loaded_programs", "programs/load") for kind in "ch"

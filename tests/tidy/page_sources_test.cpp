@@ -44,6 +44,60 @@ std::string own_include(std::string_view line) {
   return std::string(line.substr(0, line.find('"')));
 }
 
+/// The parts of C++23 that g++ 16 has, and libc++ 19 lacks. Source: the headers of emscripten 4.0.9.
+constexpr std::string_view kMissingInEmscripten[] = {"views::adjacent",
+                                                     "views::adjacent_transform",
+                                                     "views::as_const",
+                                                     "views::cartesian_product",
+                                                     "views::chunk",
+                                                     "views::enumerate",
+                                                     "views::join_with",
+                                                     "views::pairwise",
+                                                     "views::pairwise_transform",
+                                                     "views::slide",
+                                                     "views::stride",
+                                                     "views::zip_transform",
+                                                     "ranges::fold_left_first",
+                                                     "ranges::fold_left_first_with_iter",
+                                                     "ranges::fold_right",
+                                                     "ranges::fold_right_last",
+                                                     "ranges::iota",
+                                                     "ranges::shift_left",
+                                                     "ranges::shift_right",
+                                                     "std::const_iterator",
+                                                     "std::flat_map",
+                                                     "std::flat_multimap",
+                                                     "std::flat_multiset",
+                                                     "std::flat_set",
+                                                     "std::generator",
+                                                     "std::move_only_function",
+                                                     "std::stacktrace",
+                                                     "std::start_lifetime_as",
+                                                     "chrono::parse",
+                                                     "chrono::from_stream",
+                                                     "chrono::utc_clock",
+                                                     "chrono::zoned_time",
+                                                     "chrono::locate_zone",
+                                                     "chrono::current_zone",
+                                                     "<flat_map>",
+                                                     "<flat_set>",
+                                                     "<generator>",
+                                                     "<spanstream>",
+                                                     "<stacktrace>",
+                                                     "<stdfloat>"};
+
+std::vector<std::string> missing_features(const SourceFile& file) {
+  std::vector<std::string> found;
+  const std::string code = code_only(file.text);
+  const auto lines = lines_of(code);
+  for (const std::string_view feature : kMissingInEmscripten) {
+    if (!code.contains(feature)) continue;
+    for (std::size_t i = 0; i < lines.size(); ++i)
+      if (has_word(lines[i], feature)) found.push_back(at(file.path, i, feature));
+  }
+  return found;
+}
+
 }  // namespace
 
 TEST_CASE("what a page is built of includes nothing that is left out of it") {
@@ -66,24 +120,29 @@ TEST_CASE("what a page is built of includes nothing that is left out of it") {
   CHECK(found.empty());
 }
 
-TEST_CASE("pages use only those algorithms of std::ranges that Debian 12's emscripten is given") {
+TEST_CASE("pages use no part of the C++ library that emscripten lacks") {
   const std::set<std::string> sources = sources_of_pages();
-  const std::string given = files_in({"gui/web/engine/older_libcxx"}, {".hpp"}).at(0).text;
-  constexpr std::string_view kRanges = "std::ranges::";
   std::vector<std::string> found;
   for (const SourceFile& file : files_in({"sim/", "gui/"}, {".hpp", ".cpp"})) {
+    // The simulator can include any header that has no source of its own.
     const std::string source = file.path.substr(0, file.path.size() - 4) + ".cpp";
-    if (!sources.contains(source) && !file.path.starts_with("sim/protocols/")) continue;
-    for (auto use = file.text.find(kRanges); use != std::string::npos;
-         use = file.text.find(kRanges, use + 1)) {
-      const std::size_t begin = use + kRanges.size(), end = file.text.find_first_of("(<", begin);
-      const std::string name = file.text.substr(begin, end - begin);
-      if (file.text[end] == '(' && given.find(" " + name + "(R&& r") == std::string::npos)
-        found.push_back(file.path + ": " + name);
-    }
+    const bool is_left_out = fs::exists(fs::path(source_dir()) / source) && !sources.contains(source);
+    if (file.path.starts_with("gui/window/") || (is_left_out && !file.path.starts_with("gui/web/engine/")))
+      continue;
+    found.append_range(missing_features(file));
   }
-  INFO(fmt::format("{}\nAdd them to gui/web/engine/older_libcxx.hpp.", fmt::join(found, "\n")));
+  INFO(fmt::format("{}\nThe simulator for browsers has libc++ 19, which lacks these.",
+                   fmt::join(found, "\n")));
   CHECK(found.empty());
+}
+
+TEST_CASE("a missing feature is found in code and nowhere else") {
+  const auto count = [](const char* text) { return missing_features({"sim/net/a.cpp", text}).size(); };
+  CHECK(count("for (auto [n, link] : links | std::views::enumerate) {}") == 1);
+  CHECK(count("auto parts = views::chunk(links, 2);\nstd::flat_map<int, int> delays;") == 2);
+  CHECK(count("#include <generator>") == 1);
+  CHECK(count("auto runs = views::chunk_by(links, same);  // not std::generator") == 0);
+  CHECK(count("std::expected<int, Error> both = views::zip(a, b);") == 0);
 }
 
 }  // namespace page_sources_test

@@ -17,12 +17,11 @@ endif()
 
 set(worker "${CMAKE_CURRENT_BINARY_DIR}/worker.js")
 file(CONFIGURE OUTPUT "${worker}" CONTENT "@worker_script@" @ONLY)
-add_executable(netsplit_wasm engine.cpp fmt_library.cpp missing.cpp inline_workers.cpp lab.cpp python_process.cpp
+add_executable(netsplit_wasm engine.cpp decimal.cpp fmt_library.cpp missing.cpp inline_workers.cpp lab.cpp python_process.cpp
                "${PROJECT_BINARY_DIR}/generated/embedded_files.cpp")
 target_link_libraries(netsplit_wasm PRIVATE netsplit_gui_model)
-# The stack is as large with every emscripten: the default was 5 MB and is 64 KiB since 3.1.27, which knows both names
-# of the option (https://github.com/emscripten-core/emscripten/pull/18191).
-target_link_options(netsplit_wasm PRIVATE --no-entry -sTOTAL_STACK=5MB -sMODULARIZE=1 -sEXPORT_NAME=Netsplit -sENVIRONMENT=web,worker,node
+# Recursive readers need more stack than the default of 64 KiB.
+target_link_options(netsplit_wasm PRIVATE --no-entry -sSTACK_SIZE=5MB -sMODULARIZE=1 -sEXPORT_NAME=Netsplit -sENVIRONMENT=web,worker,node
   -sALLOW_MEMORY_GROWTH=1 -sMAXIMUM_MEMORY=1GB -sEXPORTED_FUNCTIONS=_malloc,_free
   -sEXPORTED_RUNTIME_METHODS=UTF8ToString,stringToUTF8,lengthBytesUTF8,FS)
 set(engine "${PROJECT_BINARY_DIR}/netsplit-engine.js")

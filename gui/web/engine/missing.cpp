@@ -3,7 +3,6 @@
 #include <emscripten/emscripten.h>
 
 #include <istream>
-#include <typeinfo>
 
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/yaml_values.hpp"
@@ -62,6 +61,3 @@ std::optional<std::uint32_t> config::parse_yaml(const std::string& text,
 }
 
 }  // namespace netsplit
-
-// emscripten 3.1.6 does not know what is thrown, but for exceptions of the standard library.
-extern "C" __attribute__((weak)) std::type_info* __cxa_current_exception_type() { return nullptr; }
