@@ -120,10 +120,8 @@ add_unit(commands incident clusters/incident/ clusters/inquiry/)
 add_unit(commands config clusters/config/ clusters/review/)
 add_unit(commands advice clusters/advice/)
 add_unit(commands clusters clusters/ conformance/)
-add_unit(commands course course/)
-add_unit(commands grading grading/)
-add_unit(commands hunt hunt/)
-add_unit(commands labs labs/)
+add_unit(commands course course/ grading/)
+add_unit(commands hunt hunt/ labs/)
 
 # Code that runs for each event. It includes every new file of engine/, net/, node/, run/ and check/.
 add_unit(kernel base base/)
@@ -137,7 +135,7 @@ add_unit(kernel run .)
 # These sources read every line of a log.
 set_source_files_properties(clusters/logs/messages.cpp clusters/logs/streams.cpp clusters/logs/timestamp.cpp
                             clusters/logs/records.cpp clusters/logs/json_records.cpp
-                            PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
+                            PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>" SKIP_PRECOMPILE_HEADERS ON)
 
 # g++ reports an iterator in the shortest paths of Boost.Graph as uninitialised.
 set_source_files_properties(net/layout.cpp PROPERTIES COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
@@ -150,7 +148,8 @@ list(FILTER generated_sources EXCLUDE REGEX "/(registry|strategies|home)\\.cpp$"
 unity(generated ${generated_sources})
 set(build_sources ${generated_sources} "${commit_source}" "${generated}/home.cpp")
 
-precompile(simulation LEVEL ${least_optimised} HEADERS filesystem fstream sim/base/say.hpp sim/run/simulation.hpp)
+set(simulation_headers filesystem fstream sim/base/say.hpp sim/run/simulation.hpp CACHE INTERNAL "")
+precompile(simulation LEVEL ${least_optimised} HEADERS ${simulation_headers})
 
 # ninja starts targets in the order of their definition, so the part with the longest unit is first.
 set(parts kernel recorders ${protocol_parts} tools texts commands registry build)
@@ -160,7 +159,7 @@ foreach(part IN LISTS parts)
                                                  pugixml::pugixml)
   use_units(netsplit_${part})
 endforeach()
-# SQLiteCpp may add -pthread, which would disable the precompiled header of other parts.
+# SQLiteCpp adds -pthread before glibc 2.34, and g++ then ignores the precompiled header. So only this part links it.
 target_link_libraries(netsplit_tools PRIVATE SQLiteCpp netsplit::file_libraries)
 target_link_libraries(netsplit_commands PRIVATE netsplit::file_libraries)
 require_every_case(netsplit_kernel netsplit_recorders netsplit_tools netsplit_texts netsplit_commands)
@@ -190,4 +189,7 @@ endif()
 # In these builds, the two lower optimisation levels are the same.
 if(EMSCRIPTEN OR CMAKE_BUILD_TYPE STREQUAL "Debug")
   use_precompiled(simulation netsplit_recorders netsplit_tools)
+else()
+  precompile(recording LEVEL ${less_optimised} HEADERS ${simulation_headers})
+  use_precompiled(recording netsplit_recorders netsplit_tools)
 endif()

@@ -1,5 +1,6 @@
 """Configures a user's build as ./netsplit does for run, test and gui, and compares the compile commands. It compiles nothing."""
 
+import os
 import re
 import shlex
 import subprocess
@@ -15,9 +16,11 @@ class OneBuildTest(unittest.TestCase):
     def setUp(self):
         self.build = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
-    def configure(self, *options, ccache="OFF"):
+    def configure(self, *options):
         command = ["cmake", "-S", SOURCES, "-B", self.build, "--preset", "release", *(f"-DNETSPLIT_{o}" for o in options)]
-        subprocess.run([*command, f"-DCCACHE={ccache}"], check=True, stdout=subprocess.DEVNULL)
+        environment = {**os.environ, "PATH": f"{self.build}/later:{os.environ['PATH']}", "CXX": os.environ.get("CXX", "g++")}
+        first = [] if (self.build / "CMakeCache.txt").exists() else ["-DCCACHE=CCACHE-NOTFOUND"]
+        subprocess.run(command + first, check=True, stdout=subprocess.DEVNULL, env=environment)
 
     def compilations(self, *targets):
         """Returns pairs of a source and the command that compiles it."""
@@ -28,6 +31,10 @@ class OneBuildTest(unittest.TestCase):
                 sources = re.findall(r'#include "(.*)"', unit.read_text()) if unit.parent.name == "Unity" else [str(unit)]
                 pairs |= {(source, line) for source in sources}
         return pairs
+
+    def targets_of(self, *tiers):
+        rows = [line.split("\t") for line in (self.build / "tests.tsv").read_text().splitlines()]
+        return {target for row in rows if row[1] in tiers for target in row[3].split()}
 
     def test_no_source_is_compiled_twice(self):
         self.configure()
@@ -40,11 +47,11 @@ class OneBuildTest(unittest.TestCase):
 
         self.configure("TESTS=ON", "TESTS_ON_DEMAND=ON", "CONFIGURATIONS=ON")
         self.assertEqual(self.compilations("all"), program)
-        rows = [line.split("\t") for line in (self.build / "tests.tsv").read_text().splitlines()]
-        quick = {target for row in rows if row[1] == "quick" for target in row[3].split()}
-        compiled |= program | self.compilations(*quick)
-        self.configure("GUI=ON", ccache="/installed/later/ccache")
-        compiled |= self.compilations("netsplit_first", "netsplit_gui", *quick)
+        compiled |= program | self.compilations(*self.targets_of("quick"))
+        (self.build / "later").mkdir()
+        (self.build / "later/ccache").touch(0o755)
+        self.configure("GUI=ON")
+        compiled |= self.compilations("netsplit_first", "netsplit_gui", *self.targets_of("quick", "slow"))
 
         counts = Counter(source for source, _ in compiled if Path(source).is_relative_to(SOURCES))
         self.assertEqual([source for source, count in counts.items() if count > 1], [])
