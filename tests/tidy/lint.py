@@ -1,11 +1,9 @@
 #!/usr/bin/env python3
-"""Runs clang-tidy on the files that have not passed in their present form: lint.py ROOT BUILD_FOLDER FILE...
+"""Runs clang-tidy on sources and headers: lint.py ROOT BUILD_FOLDER FILE...
 
-A pass is an empty file in the user's cache. Its name is a hash of everything that the result depends on, without the path of
-the clone. clang-tidy spends much of its time on headers, so sources with the same flags are checked in one unit.
+clang-tidy spends much of its time on headers, so sources with the same flags are checked in one unit.
 """
 
-import hashlib
 import json
 import os
 import re
@@ -25,7 +23,6 @@ CLANG_TIDY = "clang-tidy-22"
 OPTIONS = ["--quiet", "--warnings-as-errors=*", "--checks=-clang-analyzer-*,-performance-unnecessary-value-param"]
 # Larger units would leave a core idle at the end.
 UNIT_BYTES = 500_000
-KEPT_PASSES = 20_000
 INCLUDE = re.compile(rb'^[ \t]*#[ \t]*include[ \t]*["<]([^">]+)', re.MULTILINE)
 FINDING = re.compile(r"^(/.+?):\d+:\d+: error: ", re.MULTILINE)
 # In a header, `{}` after a member lets users omit it from a designated initialiser without a compiler warning.
@@ -37,64 +34,36 @@ class Source:
     path: Path
     command: tuple[str, ...]  # Without input and output.
     configurations: tuple[Path, ...]  # Its .clang-tidy files, the outermost first.
-    files: frozenset[Path]  # The source and its headers.
-    record: Path  # Exists if the source has passed.
+    files: frozenset[Path]  # The source and the project's headers that it includes.
 
 
 @cache
-def include_folders(command: tuple[str, ...]) -> list[Path]:
-    probe = [*command, "-E", "-v", "-x", "c++", os.devnull]
-    messages = subprocess.run(probe, capture_output=True, text=True, check=True, env={**os.environ, "LC_ALL": "C"}).stderr
-    listed = messages.split("<...> search starts here:\n")[1].split("End of search list")[0]
-    return [Path(line.strip()) for line in listed.splitlines()]
+def gcc_folder(compiler: str) -> Path:
+    """By itself, clang takes the system's C++ library, which can be older than that of the build's g++."""
+    return Path(subprocess.check_output([compiler, "-print-libgcc-file-name"], text=True).strip()).parent
 
 
 @cache
-def find_header(name: str, beside: Path, command: tuple[str, ...]) -> Path | None:
-    return next(((folder / name).resolve() for folder in [beside, *include_folders(command)] if (folder / name).is_file()), None)
-
-
-@cache
-def includes_of(file: Path, command: tuple[str, ...]) -> set[Path]:
-    """Also returns the headers that an #if excludes."""
-    headers = (find_header(name.decode(), file.parent, command) for name in INCLUDE.findall(file.read_bytes()))
-    return {header for header in headers if header}
+def includes_of(file: Path, root: Path) -> set[Path]:
+    """Returns the project's headers, also those that an #if excludes."""
+    names = INCLUDE.findall(file.read_bytes())
+    candidates = (folder / name.decode() for name in names for folder in (file.parent, root))
+    return {header.resolve() for header in candidates if header.is_file()}
 
 
 class Linter:
     def __init__(self, root: Path, build: Path, wanted: set[Path]) -> None:
         self.root, self.build, self.wanted = root, build, wanted
-        self.passes = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache", "netsplit", "lint")
-        try:
-            self.passes.mkdir(parents=True, exist_ok=True)
-        except OSError:
-            self.passes = build / "lint"
-            self.passes.mkdir(exist_ok=True)
-        self.tools = [Path(shutil.which(CLANG_TIDY) or CLANG_TIDY).resolve(), Path(__file__).resolve()]
-        self.state_of = cache(self.read_state)
-
-    def is_own(self, file: Path) -> bool:
-        return str(file).startswith((f"{self.root}/", f"{self.build}/"))
-
-    def portable(self, text: str) -> str:
-        return text.replace(str(self.build), "BUILD").replace(str(self.root), "ROOT")
-
-    def read_state(self, file: Path) -> str:
-        """An upgrade changes the times of all files of a package, so a system header stands for those that it includes."""
-        state = hashlib.sha256(file.read_bytes()).hexdigest() if self.is_own(file) else file.stat().st_mtime_ns
-        return self.portable(f"{file} {file in self.wanted} {state}")
 
     def describe(self, path: Path, command: tuple[str, ...]) -> Source:
         files, waiting = {path}, [path]
         while waiting:
-            added = includes_of(waiting.pop(), command) - files
+            added = includes_of(waiting.pop(), self.root) - files
             files |= added
-            waiting += filter(self.is_own, added)
+            waiting += added
         candidates = (folder / ".clang-tidy" for folder in reversed(path.parents))
-        configurations = tuple(file for file in candidates if self.is_own(file) and file.exists())
-        states = sorted(map(self.state_of, [*files, *configurations, *self.tools]))
-        key = hashlib.sha256("\n".join([self.portable(" ".join(command)), *states]).encode()).hexdigest()
-        return Source(path, command, configurations, frozenset(files), self.passes / key)
+        configurations = tuple(file for file in candidates if file.is_relative_to(self.root) and file.exists())
+        return Source(path, command, configurations, frozenset(files))
 
     def sources(self) -> list[Source]:
         """Returns the wanted sources, and one more source for each wanted header that none of them includes."""
@@ -126,7 +95,7 @@ class Linter:
             text = "".join(f'#include "{source.path}"  // NOLINT(bugprone-suspicious-include)\n' for source in unit)
             (folder / "unit.cpp").write_text(text, encoding="utf-8")
             command = [CLANG_TIDY, *OPTIONS, f"--header-filter=^({'|'.join(reported)})$", str(folder / "unit.cpp"), "--"]
-            flags = [*unit[0].command[1:], "-Werror", "-Wno-shadow"]
+            flags = [*unit[0].command[1:], "-Werror", "-Wno-shadow", f"--gcc-install-dir={gcc_folder(unit[0].command[0])}"]
             done = subprocess.run(command + flags, capture_output=True, text=True, errors="replace", check=False)
         if done.returncode == 1 and done.stdout:
             return ACCEPTED.sub("", done.stdout).strip()
@@ -144,24 +113,13 @@ class Linter:
             middle = len(unit) // 2
             return self.check(unit[:middle]) & self.check(unit[middle:])
         suspects = {next(source for source in unit if file in source.files) for file in blamed}
-        is_clean = all([self.check([source]) for source in suspects])
-        for source in unit:
-            # A file that was edited during the run has not passed in the form that the record names.
-            if (is_clean or not source.files & blamed) and all(self.read_state(f) == self.state_of(f) for f in source.files):
-                source.record.touch()
-        return is_clean
+        return all([self.check([source]) for source in suspects])
 
     def run(self) -> bool:
         sources = self.sources()
-        pending = [source for source in sources if not source.record.exists()]
-        print(f"clang-tidy: {len(pending)} to check, {len(sources) - len(pending)} passed unchanged", flush=True)
-        for source in set(sources) - set(pending):
-            source.record.touch()
+        print(f"clang-tidy: {len(sources)} to check", flush=True)
         with ThreadPoolExecutor(int(os.environ.get("LINT_JOBS", len(os.sched_getaffinity(0))))) as pool:
-            results = list(pool.map(self.check, units_of(pending)))
-        for record in sorted(self.passes.iterdir(), key=os.path.getmtime)[:-KEPT_PASSES]:
-            record.unlink(missing_ok=True)
-        return all(results)
+            return all(list(pool.map(self.check, units_of(sources))))
 
 
 def size_of(unit: list[Source]) -> int:
