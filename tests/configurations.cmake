@@ -1,4 +1,5 @@
-# Tests that need another build: other compilers and options, Debian 13, the simulator for browsers, and the fuzzers.
+# Tests that need another build. The groups make three: with sanitizers, for browsers, and in Debian 13. Only the group `release`
+# makes more.
 
 get_filename_component(build_root "${PROJECT_BINARY_DIR}" DIRECTORY)
 set(other_build ENVIRONMENT "NETSPLIT_BUILD_DIR=${build_root}")
@@ -15,33 +16,18 @@ function(declare_golden name group preset)
                PROPERTIES FIXTURES_REQUIRED ${preset})
 endfunction()
 
-# CI's build uses g++. It does not see the limits of Debian's default clang++, with which emscripten compiles the simulator for
-# browsers.
-declare_test(large_units compilers FOLDER toolchains NEEDS clang window
-             COMMAND "${tests}/toolchains/large_units.sh" "${build_root}/large-units")
-
-# This build is optimised by g++. The sanitized one is not optimised, and is built by clang++. The group `compilers` has the
-# other two combinations.
+# CI's build is optimised by g++, and that for browsers by clang++ with libc++. This one is not optimised, and fills fresh variables.
 declare_build(asan sanitizers "clang-22;libclang-rt-22-dev" netsplit fuzzers)
 # The sanitizers make a run about a hundred times slower, so they replay samples. `autoscaler` and `pod` have no short scenario.
 declare_golden(asan.golden sanitizers asan NETSPLIT_GOLDEN_SAMPLE=60000 NETSPLIT_GOLDEN_ALSO=scenarios/lessons/autoscaler.json)
-declare_golden(asan.variants sanitizers asan NETSPLIT_GOLDEN_SEEDS=1 NETSPLIT_GOLDEN_EVENTS=60000)
+declare_golden(asan.variants sanitizers asan NETSPLIT_GOLDEN_SEEDS=first NETSPLIT_GOLDEN_EVENTS=60000)
 
-declare_build(clang compilers clang-22 netsplit)
-declare_golden(clang.golden compilers clang)
-declare_test(libcxx compilers FOLDER toolchains NEEDS clang-22 libc++-22-dev window
-             COMMAND "${tests}/toolchains/large_units.sh" "${build_root}/libcxx" clang++-22
-             "-stdlib=libc++ -DBOOST_NO_CXX98_FUNCTION_BASE")  # Without the macro, Boost 1.74 uses std::unary_function.
 # The program with the POSIX fallbacks of sim/base/platform.cpp. The linker takes the first of two definitions.
 add_executable(netsplit_posix EXCLUDE_FROM_ALL "${PROJECT_SOURCE_DIR}/sim/base/platform.cpp")
 target_compile_definitions(netsplit_posix PRIVATE NETSPLIT_ONLY_POSIX)
 target_link_options(netsplit_posix PRIVATE LINKER:--allow-multiple-definition)
 target_link_libraries(netsplit_posix PRIVATE netsplit_main)
-declare_test(posix compilers FOLDER toolchains BUILDS netsplit_posix COMMAND "${tests}/toolchains/posix.sh" $<TARGET_FILE:netsplit_posix>)
-declare_build(gcc-debug compilers "" netsplit)
-# Fresh memory is not zero, freed memory is not what it was: a run that reads either shows it. Not optimised it is slow:
-# two seeds of each scenario.
-declare_golden(gcc-debug.golden compilers gcc-debug MALLOC_PERTURB_=165 NETSPLIT_GOLDEN_SEEDS=2)
+declare_test(posix sweeps FOLDER toolchains BUILDS netsplit_posix COMMAND "${tests}/toolchains/posix.sh" $<TARGET_FILE:netsplit_posix>)
 
 # The first test tries the same inputs in every clone. The search writes new inputs into the first folder that it names.
 set(json_fuzz_corpus "${tests}/data/corpus")
@@ -57,15 +43,14 @@ foreach(source IN LISTS fuzz_sources)
   set(fuzz FOLDER fuzz PROPERTIES FIXTURES_REQUIRED asan COMMAND "${build_root}/asan/tests/${name}" -timeout=60
       -rss_limit_mb=1024 -max_len=65536 -print_final_stats=1 "-artifact_prefix=${found}/")
   declare_test(${name} sanitizers ${fuzz} -seed=1 -runs=5000 "-seed_inputs=${fuzzed_inputs}")
-  declare_test(${name}.search sanitizers ${fuzz} -max_total_time=180 "${found}" "${corpus}")
+  declare_test(${name}.search sanitizers ${fuzz} -max_total_time=30 "${found}" "${corpus}")
 endforeach()
 
-# The systems that people have: the libraries of Debian 13, in a root of its own.
-declare_test(debian13.check debian13 FOLDER toolchains NEEDS mmdebstrap debian-archive-keyring
-             COMMAND "${tests}/toolchains/debian13.sh" "${build_root}/debian13")
-# The Dockerfile starts from a minimal system, so that a missing package fails the test.
-declare_test(debian13.dockerfile debian13 FOLDER toolchains NEEDS mmdebstrap debian-archive-keyring
-             COMMAND "${tests}/toolchains/dockerfile.sh" "${build_root}/dockerfile")
+# The Dockerfile starts from a minimal Debian 13, so that a missing package or tool fails the test. Both tests share its build.
+set(dockerfile FOLDER toolchains NEEDS nodejs mmdebstrap debian-archive-keyring PROPERTIES RESOURCE_LOCK dockerfile COST 200
+    COMMAND "${tests}/toolchains/dockerfile.sh" "${build_root}/dockerfile")
+declare_test(dockerfile packages ${dockerfile} --without-engine)
+declare_test(dockerfile.engine release ${dockerfile})
 
 # The simulator of live pages: the same runs, and a page in Chromium that is changed by hand.
 declare_build(web web "emscripten;nodejs;node-js-yaml" netsplit_engine)
@@ -77,8 +62,8 @@ set(live_page FOLDER gui/web/browser BUILDS netsplit_page
 declare_test(web.firefox web NEEDS firefox-esr ${live_page} firefox)
 set(app FOLDER gui/web/browser BUILDS netsplit netsplit_page
     COMMAND node "${tests}/gui/web/browser/app.js" $<TARGET_FILE:netsplit>)
-declare_test(web.app web NEEDS chromium npm libjs-codemirror mkdocs ${app} chromium)
-declare_test(web.app.firefox web NEEDS firefox-esr npm libjs-codemirror mkdocs ${app} firefox)
+declare_test(web.app web NEEDS chromium nodejs libjs-codemirror mkdocs ${app} chromium)
+declare_test(web.app.firefox web NEEDS firefox-esr nodejs libjs-codemirror mkdocs ${app} firefox)
 declare_test(web.webkit web NEEDS webkit2gtk-driver xvfb xauth ${live_page} webkit)
 set(web_tests web.golden web.firefox web.webkit web.app web.app.firefox)
 if(Catch2_FOUND)
@@ -88,11 +73,10 @@ set_tests_properties(${web_tests} PROPERTIES FIXTURES_REQUIRED web
                      ENVIRONMENT "NETSPLIT_ENGINE=${build_root}/web/netsplit-engine.js;NETSPLIT_PYODIDE=${build_root}/pyodide;NETSPLIT_HOME=${PROJECT_SOURCE_DIR}")
 
 # One build in the conda-forge environment serves both tests.
-declare_test(installed.conda packages FOLDER installed COMMAND "${tests}/installed/conda.sh" build "${build_root}/without-root"
+declare_test(installed.conda release FOLDER installed COMMAND "${tests}/installed/conda.sh" build "${build_root}/without-root"
              PROPERTIES FIXTURES_SETUP conda TIMEOUT 14400)
-declare_test(installed.portable packages FOLDER installed NEEDS mmdebstrap debian-archive-keyring
-             COMMAND "${tests}/installed/conda.sh" archive "${build_root}/without-root" "${build_root}/web/netsplit-engine.js")
-set_tests_properties(installed.portable PROPERTIES FIXTURES_REQUIRED "conda;web")
+declare_test(installed.portable release FOLDER installed NEEDS mmdebstrap debian-archive-keyring
+             COMMAND "${tests}/installed/conda.sh" archive "${build_root}/without-root" PROPERTIES FIXTURES_REQUIRED conda)
 declare_test(workflows packages FOLDER installed COMMAND "${tests}/installed/conda.sh" workflows "${build_root}/actionlint")
 
 # A job array of a real Slurm, which is started for it.

@@ -34,6 +34,10 @@ function(declare_test name tier)
     list(APPEND labels acceptance:${arg_FOLDER})
   endif()
   add_test(NAME ${name} COMMAND ${arg_COMMAND})
+  # Only the sweeps draw other cases with each commit (tests/support/seeds.py).
+  if(NOT tier STREQUAL "sweeps")
+    set_tests_properties(${name} PROPERTIES ENVIRONMENT_MODIFICATION NETSPLIT_SEED=unset:)
+  endif()
   # The time limit only ends a test that hangs.
   set_tests_properties(${name} PROPERTIES LABELS "${labels}" SKIP_RETURN_CODE 77 TIMEOUT 7200 ${arg_PROPERTIES})
   list(JOIN arg_BUILDS " " targets)

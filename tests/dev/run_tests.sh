@@ -4,7 +4,8 @@
 . "$here/tests/dev/test_counts.sh"
 . "$here/tests/dev/test_records.sh"
 
-groups=(sanitizers sweeps web compilers debian13 packages tools)
+usual_groups=(sanitizers sweeps web packages tools)
+groups=("${usual_groups[@]}" release)
 
 # read_test_arguments WORD…: sets mode, names (folders or groups), for_ctest, has_filter, only_lists and junit.
 read_test_arguments() {
@@ -43,8 +44,8 @@ missing_packages() {
 announce_tests() {
   local missing
   if [[ $mode == all ]]; then
-    tell 'the groups of --all build netsplit with other compilers and systems. Each group installs its own packages.' \
-      'los grupos de --all compilan netsplit con otros compiladores y sistemas. Cada grupo instala sus paquetes.'
+    tell 'each tier or group installs its own packages, and builds what it needs.' \
+      'cada nivel o grupo instala sus paquetes y compila lo que necesita.'
   elif [[ $mode == acceptance ]]; then
     tell 'the acceptance tests compile only the program, in' 'las pruebas de aceptación compilan solo el programa, en' "$test_dir"
     [[ ${names[*]}$has_filter ]] || tell 'the tests then run for several minutes. The longest ones print nothing for about two minutes.' \
@@ -100,12 +101,12 @@ folder_of() {
 }
 
 # label_for FOLDER: prints the label of the lowest tier that has selected tests in the folder. A filter selects from both
-# tiers of CI.
+# tiers of CI. The slow tests of a named folder include its sweeps, which differ only in that CI has no time for them.
 label_for() {
   local tiers=("$mode") tier
   if [[ $mode == quick && $has_filter ]]; then tiers=('(quick|slow)' '.*')
-  elif [[ $mode == quick && ${names[*]} ]]; then tiers=(quick slow '.*')
-  elif [[ $mode == slow && ${names[*]} ]]; then tiers=(slow sweeps); fi
+  elif [[ $mode == quick && ${names[*]} ]]; then tiers=(quick '(slow|sweeps)' '.*')
+  elif [[ $mode == slow && ${names[*]} ]]; then tiers=('(slow|sweeps)'); fi
   for tier in "${tiers[@]}"; do [[ ! $(tests_with "^$tier:$1\$") ]] || break; done
   echo "^$tier:$1\$"
 }
@@ -124,9 +125,10 @@ prepare_tests() {  # prepare_tests TESTS: installs their packages and builds the
   if [[ ! ${missing[*]} ]]; then
     tell 'the packages for these tests are installed.' 'los paquetes de estas pruebas ya están instalados.'
   elif ! (need "${missing[@]}"); then
-    [[ $mode == all ]] || exit 2
+    [[ $mode == all && ! $(column_of 2 "$1") =~ quick|slow ]] || exit 2
     tell 'tests that need these packages will be skipped or fail.' 'las pruebas que necesitan esos paquetes se omitirán o fallarán.'
   fi
+  use_fetched_tools
   [[ ! ${targets[*]} ]] || build "$test_preset" "${targets[@]}"
 }
 
@@ -151,7 +153,23 @@ hold_closing_lines() {  # hold_closing_lines FILE: passes ctest's progress on, a
   done
 }
 
-# run_label LABEL [TIER]: runs the tests with that label. With TIER, it records the result, unless ctest has further arguments.
+# first_seed: prints the seed with which the sweeps begin. Each commit thus tries other cases.
+first_seed() {
+  local commit
+  commit=$(git -C "$here" rev-parse HEAD 2>/dev/null) || commit=0
+  echo $((16#${commit:0:5} + 1))
+}
+
+# print_repeat CLOSING: prints the command that repeats the failed tests of ctest's summary.
+print_repeat() {
+  local failed seed=''
+  failed=$(sed -n '/^The following tests FAILED/,$s/^\s*[0-9]* - \([^ ]*\) (.*/\1/p' "$1")
+  [[ $failed ]] || return 0
+  [[ $(column_of 2 "$failed") != *sweeps* ]] || seed="NETSPLIT_SEED=$NETSPLIT_SEED "
+  tell 'to repeat the failed tests:' 'para repetir las pruebas fallidas:' "$seed$0 $command --all -R '^(${failed//$'\n'/|})\$'"
+}
+
+# run_label LABEL [TIER…]: runs the tests with that label. It records the result for each TIER, unless ctest has further arguments.
 run_label() (
   tests=$(tests_with "$1") || exit 2
   [[ $tests ]] || refuse 'no test matches. ./netsplit test --all -N lists all tests.' \
@@ -160,11 +178,13 @@ run_label() (
     -N | --show-only) printf '%s\n' "$tests" && exit ;;  # ctest would complain about each test that is not built yet.
     -*) cd -- "$test_dir" && exec ctest -L "$1" "${for_ctest[@]}" ;;
   esac
-  tier=${2:-}
+  tiers=("${@:2}")
   # CI leaves out the acceptance tests, which it has just run.
-  [[ ! ${for_ctest[*]} ]] || { [[ ${for_ctest[*]} == '-LE acceptance' ]] && has_passed acceptance; } || tier=''
-  [[ ! $tier ]] || begin_record "$tier"
+  [[ ! ${for_ctest[*]} ]] || { [[ ${for_ctest[*]} == '-LE acceptance' ]] && has_passed acceptance; } || tiers=()
+  for tier in "${tiers[@]}"; do begin_record "$tier"; done
   prepare_tests "$tests"
+  export NETSPLIT_SEED=${NETSPLIT_SEED:-$(first_seed)}
+  [[ $(column_of 2 "$tests") != *sweeps* ]] || tell "the sweeps begin with seed $NETSPLIT_SEED" "los barridos empiezan por la semilla $NETSPLIT_SEED"
   scratch=$(mktemp -d) || die "cannot write to ${TMPDIR:-/tmp}"
   trap 'rm -rf -- "$scratch"' EXIT
   : >"$scratch/closing"
@@ -182,36 +202,46 @@ run_label() (
       [[ ! -f $junit ]] || print_kinds "$junit" ;;
     *) report_omissions "$tests" ;;
   esac
+  print_repeat "$scratch/closing"
   cat -- "$scratch/closing"
   if ((code)); then result=failed
   elif grep -q 'did not run' "$scratch/closing"; then result=incomplete
   else result=passed; fi
-  [[ ! $tier ]] || end_record "$tier" $result
+  for tier in "${tiers[@]}"; do end_record "$tier" $result; done
   exit "$code"
 )
 
-# Runs the named groups. Without names, it runs every tier and group that has not passed with its present inputs.
+# Runs the named groups. Without names, it runs every tier and usual group that has not passed with its present inputs.
 run_groups() {
-  local group chosen=("${names[@]}") code=0
-  [[ ${names[*]} ]] || chosen=(quick slow "${groups[@]}")
-  if [[ $has_filter$only_lists ]]; then run_label "^($(IFS='|' && echo "${chosen[*]}")):"; return; fi
+  local group chosen=("${names[@]}") pending='' code=0
+  if [[ $has_filter$only_lists ]]; then run_label "^($(IFS='|' && echo "${chosen[*]:-.*}")):"; return; fi
+  [[ ${names[*]} ]] || chosen=(quick slow "${usual_groups[@]}")
   for group in "${chosen[@]}"; do
-    if [[ ! ${names[*]} ]] && has_passed "$group"; then
-      tell "$group: already passed with these inputs" "$group: ya se superó con estos archivos"
-      continue
-    fi
-    tell "running $group" "ejecutando $group"
-    run_label "^$group:" "$group" || code=$?
+    if [[ ${names[*]} ]] || ! has_passed "$group"; then pending+=" $group"
+    else tell "$group: already passed with these inputs" "$group: ya se superó con estos archivos"; fi
+  done
+  # The two tiers share one build and one run of ctest, so that no core waits between them.
+  for group in ${pending/quick slow/quick|slow}; do
+    tell "running ${group/|/, }" "ejecutando ${group/|/, }"
+    # shellcheck disable=SC2086
+    run_label "^($group):" ${group/|/ } || code=$?
     ((code < 128)) || return "$code"
   done
   ((${#chosen[@]} == 1 || ${#for_ctest[@]})) || { print_records "${chosen[@]}"; count_records "${chosen[@]}"; }
   return "$code"
 }
 
-run_tests() {  # run_tests PRESET WORD…
-  local test_preset=$1 test_dir name folder label=''
-  # The tests share the user's build, unless a developer with ccache has made the build `test`.
-  [[ $1 != test ]] || { have ccache && [[ -f $builds/test/build.ninja ]]; } || test_preset=release
+build_tests() {  # build_tests [TARGET…]: turns on the warnings, and builds the targets. Default: all that CI needs.
+  local command=test mode=quick for_ctest=() test_preset=release test_dir=$builds/release
+  export NETSPLIT_WERROR=${NETSPLIT_WERROR:-ON}
+  need "${to_test[@]}"
+  ! needs_window "$@" || need "${to_build_window[@]}"
+  build release "${@:-build.ninja}"
+  (($#)) || prepare_tests "$(tests_with '^(quick|slow):')"
+}
+
+run_tests() {  # run_tests test|asan WORD…
+  local test_preset=${1/test/release} test_dir name folder label=''
   test_dir=$builds/$test_preset
   read_test_arguments "${@:2}"
   [[ $mode != acceptance ]] || to_test=("${to_accept[@]}")

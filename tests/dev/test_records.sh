@@ -4,6 +4,7 @@
 # TIER/last-pass has the last pass with any inputs: "COMMIT DATE TIME".
 
 records=${XDG_CACHE_HOME:-${HOME:-$builds}/.cache}/netsplit/records/$command
+declare -A tested_digests=()
 
 # inputs_of TIER: prints the files and folders that its tests build, run or read. When in doubt, a file is an input.
 inputs_of() {
@@ -12,9 +13,9 @@ inputs_of() {
     quick | slow) echo "${product[@]}" tests notebooks docs ./*.md Dockerfile .dockerignore .github .ci ;;  # They check the manual.
     acceptance) echo "${product[@]}" tests docs/trust/published-values.md ;;
     sanitizers) echo "${product[@]}" tests/{CMakeLists.txt,*.cmake,golden,fuzz,data} ;;
-    sweeps) echo "${product[@]}" tests notebooks docs/extending/library.md ;;
-    debian13) echo "${product[@]}" tests Dockerfile .dockerignore docs/docker.md ;;
-    packages) echo "${product[@]}" tests notebooks .github docs/extending/{own-project,library}.md ;;
+    sweeps) echo "${product[@]}" tests notebooks ;;
+    packages | release)
+      echo "${product[@]}" tests notebooks .github Dockerfile .dockerignore docs/{docker,extending/{own-project,library}}.md ;;
     tools) echo "${product[@]}" tests docs/reference/outputs.md ;;
     *) echo "${product[@]}" tests ;;
   esac
@@ -34,7 +35,7 @@ digest_of() {
 }
 
 begin_record() {  # begin_record TIER: notes the inputs before the build, because they can change during the run.
-  tested_digest=$(digest_of "$1")
+  tested_digests[$1]=$(digest_of "$1")
   tested_commit=$([[ -e $here/.git ]] && git -C "$here" rev-parse --short=10 HEAD 2>/dev/null) || tested_commit=unknown
   [[ $tested_commit == unknown || ! $(git -C "$here" status --porcelain) ]] || tested_commit+=+
   end_record "$1" unfinished
@@ -44,7 +45,7 @@ end_record() {  # end_record TIER RESULT: a cache that cannot be written fails n
   local run
   printf -v run '%s %(%F %R)T' "$tested_commit" -1
   {
-    mkdir -p -- "$records/$1" && echo "$2 $run" >"$records/$1/$tested_digest" &&
+    mkdir -p -- "$records/$1" && echo "$2 $run" >"$records/$1/${tested_digests[$1]}" &&
       { [[ $2 != passed ]] || echo "$run" >"$records/$1/last-pass"; }
   } 2>/dev/null || [[ $2 == unfinished ]] || tell 'the result was not recorded in' 'no se ha podido guardar el resultado en' "$records"
 }

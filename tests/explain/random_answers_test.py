@@ -12,11 +12,12 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "tests/storms"))
+sys.path[:0] = str(ROOT / "tests/storms"), str(ROOT / "tests/support")
 import generate  # noqa: E402
+from seeds import seeds  # noqa: E402
 
 PROGRAM = str(Path(sys.argv[1]).resolve())
-SEEDS, FAMILIES = range(1, int(sys.argv[2]) + 1), sys.argv[3:] or list(generate.FAMILIES)
+SEEDS, FAMILIES = seeds(int(sys.argv[2])), sys.argv[3:] or list(generate.FAMILIES)
 
 
 def refusal_names():

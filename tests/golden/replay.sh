@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # Replays the golden set with one build of the program, on all cores: every scenario, variant and seed must still give the
 # fingerprint that is written in the table. Usage: replay.sh PROGRAM TABLE
-# NETSPLIT_GOLDEN_SEEDS=1 replays only the first seed of each scenario and variant, NETSPLIT_GOLDEN_EVENTS=N no variant that
-# has more than N events: a long one differs from its scenario in numbers rather than in what it runs through.
+# NETSPLIT_GOLDEN_SEEDS=first replays only the first seed of each scenario and variant, and =later only the others.
+# NETSPLIT_GOLDEN_EVENTS=N replays no variant that has more than N events: a long one differs from its scenario in numbers
+# rather than in what it runs through.
 # NETSPLIT_GOLDEN_SAMPLE=N replays only the shortest row of each file, if it has at most N events or the file is
 # NETSPLIT_GOLDEN_ALSO.
 set -euo pipefail
@@ -17,13 +18,13 @@ if [[ ${NETSPLIT_GOLDEN_SAMPLE:-} ]]; then
   table=$parts/sample
 fi
 # A file's rows stay together, where the fewest events are so far.
-awk -F '\t' -v cores="$(nproc)" -v folder="$parts" -v most="${NETSPLIT_GOLDEN_EVENTS:-0}" '
-  /^#/ || (most && $2 != "base" && $5 > most) { next }
+awk -F '\t' -v cores="$(nproc)" -v folder="$parts" -v most="${NETSPLIT_GOLDEN_EVENTS:-0}" -v seeds="${NETSPLIT_GOLDEN_SEEDS:-}" '
+  /^#/ || (seeds && seeds != (seen[$1, $2]++ ? "later" : "first")) || (most && $2 != "base" && $5 > most) { next }
   $1 != file { file = $1; part = 0; for (core = 1; core < cores; ++core) if (events[core] < events[part]) part = core }
   { events[part] += $5; print > (folder "/" part ".tsv") }' "$table"
 jobs=()
 for part in "$parts"/*.tsv; do
-  "$program" verify --golden "$part" ${NETSPLIT_GOLDEN_SEEDS:+--seeds "$NETSPLIT_GOLDEN_SEEDS"} --lang en >"$part.out" &
+  "$program" verify --golden "$part" --lang en >"$part.out" &
   jobs+=($!)
 done
 code=0

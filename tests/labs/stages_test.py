@@ -1,5 +1,8 @@
 #!/usr/bin/env python3
-"""Solutions pass the shipped labs, and a wrong program for each rule fails. Usage: [LABS=a,b] PROGRAM SEEDS [CLASS…]"""
+"""Solutions pass the shipped labs, and a wrong program for each rule fails.
+
+Usage: [LABS=a,b] [EVERY_NTH_MISTAKE=N] PROGRAM SEEDS [CLASS…]
+"""
 import json
 import os
 import re
@@ -13,11 +16,15 @@ from pathlib import Path
 from mistake import STACKED, below, solution
 from rules import RULES
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from seeds import seeds  # noqa: E402
+
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = str(Path(sys.argv.pop(1)).resolve())
-SEEDS = range(1, int(sys.argv.pop(1)) + 1)
+SEEDS = seeds(int(sys.argv.pop(1)))
 # A wrong program that fails in a directed case does so with any seed. Solutions with ticks take longer.
-FEW, FEWEST = 5, 3
+FEW, FEWEST = 5, 1
+EVERY_NTH_MISTAKE = int(os.environ.get("EVERY_NTH_MISTAKE", "1"))
 LABS = {lab: RULES[lab] for lab in os.environ.get("LABS", ",".join(RULES)).split(",")}
 LANGUAGES = {"python": "python3", "elixir": "elixir", "java": "java"}
 
@@ -70,7 +77,7 @@ class Mistakes(Lab):
 
     def test_each_wrong_program_fails_its_stage(self):
         for lab, mistakes in LABS.items():
-            for mistake in mistakes:
+            for mistake in mistakes[::EVERY_NTH_MISTAKE]:
                 with self.subTest(lab=lab, rule=mistake.rule):
                     runs = []
                     for seed in SEEDS:

@@ -9,13 +9,14 @@ import unittest
 from pathlib import Path
 
 SOURCES = Path(__file__).resolve().parents[2]
-GROUPS = {"sanitizers", "sweeps", "web", "compilers", "debian13", "packages", "tools"}
+GROUPS = {"sanitizers", "sweeps", "web", "packages", "tools"}
 # A test has 3 cases. It exits with the code in the file NAME.code, or with 0.
 PROJECT = """
 cmake_minimum_required(VERSION 4.4)
 project(small NONE)
 option(NETSPLIT_GUI "" OFF)
 option(NETSPLIT_TESTS "" OFF)
+option(NETSPLIT_WERROR "" OFF)
 enable_testing()
 include(tests/tiers.cmake)
 function(small name tier)
@@ -27,7 +28,7 @@ small(net quick FOLDER net)
 small(story quick FOLDER story)
 small(story.slow slow FOLDER story)
 small(browser slow FOLDER gui/web/browser)
-foreach(group sanitizers sweeps web compilers debian13 packages tools)
+foreach(group sanitizers sweeps web packages tools release)
   small(${group} ${group})
 endforeach()
 """
@@ -59,18 +60,26 @@ class RunnerTest(unittest.TestCase):
         (self.root / name).parent.mkdir(parents=True, exist_ok=True)
         (self.root / name).write_text(text)
 
-    def expect(self, words, tests, code=0, preset="release"):
-        """Checks that exactly these tests are built and run."""
+    def call(self, *words):
         environment = {"PATH": os.environ["PATH"], "NETSPLIT_NO_APT": "1", "LC_ALL": "C.UTF-8", "CXX": os.environ.get("CXX", "")}
         environment["HOME"] = str(self.home)
-        command = ["./netsplit", "test", *words.split()]
+        command = ["./netsplit", *words]
         done = subprocess.run(
             command, cwd=self.root, env=environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
         )
         self.output = done.stdout
-        self.assertEqual(done.returncode, code, self.output)
+        return done.returncode
+
+    def commit(self):
+        self.write(".gitignore", "build\n*.code\n")
+        commit = "git init -q && git add . && git -c user.name=a -c user.email=a commit -qm a && git rev-parse --short=10 HEAD"
+        return subprocess.check_output(commit, shell=True, cwd=self.root, env={"PATH": os.environ["PATH"]}, text=True).strip()
+
+    def expect(self, words, tests, code=0):
+        """Checks that exactly these tests are built and run."""
+        self.assertEqual(self.call("test", *words.split()), code, self.output)
         for ending in ("built", "ran"):
-            files = list(self.root.glob(f"build/{preset}/*.{ending}"))
+            files = list(self.root.glob(f"build/release/*.{ending}"))
             self.assertEqual({file.stem for file in files}, set(tests), self.output)
             for file in files:
                 file.unlink()
@@ -82,12 +91,15 @@ class RunnerTest(unittest.TestCase):
         self.assertRegex(
             self.output, r"test cases run: 6\n.* 3 of the slow tests.*\n.*--all\)\n100% tests passed.*\s+Total Test.*\n$"
         )
+        self.expect("--all quick slow", [], code=2)
         self.expect("--slow", [], code=2)
         self.assertIn("no-such-package", self.output)
 
-    def test_only_a_developer_with_ccache_has_a_separate_build(self):
-        subprocess.run(["cmake", "--preset", "test"], cwd=self.root, check=True, capture_output=True)
-        self.expect("net", ["net"], preset="test" if shutil.which("ccache") else "release")
+    def test_a_developer_builds_the_tests_of_ci_in_the_users_folder_with_warnings(self):
+        self.assertEqual(self.call("build", "test"), 0, self.output)
+        built = {file.stem for file in self.root.glob("build/release/*.built")}
+        self.assertEqual(built, {"net", "story", "story.slow", "browser"})
+        self.assertIn("NETSPLIT_WERROR:BOOL=ON", (self.root / "build/release/CMakeCache.txt").read_text())
 
     def test_a_folder_selects_its_lowest_tier(self):
         self.expect("tests/story/ --lang es", ["story"])
@@ -95,9 +107,31 @@ class RunnerTest(unittest.TestCase):
         self.expect("-j 1 sim/net browser", ["net", "browser"])
         self.expect("replay", ["browser"])
 
-    def test_a_folder_without_slow_tests_selects_its_sweeps(self):
-        self.write("CMakeLists.txt", PROJECT + "small(net.all sweeps FOLDER net)\nsmall(story.all sweeps FOLDER story)")
-        self.expect("net story --slow", ["net.all", "story.slow"])
+    def test_the_slow_tests_of_a_folder_include_its_sweeps_but_no_other_group(self):
+        more = ("net.all sweeps FOLDER net", "story.all sweeps FOLDER story", "app web FOLDER gui/web/browser")
+        self.write("CMakeLists.txt", PROJECT + "".join(f"small({words})\n" for words in more))
+        self.expect("net story --slow", ["net.all", "story.slow", "story.all"])
+        self.expect("browser", ["browser"])
+
+    def test_the_group_release_runs_only_by_its_name(self):
+        self.expect("--all release", ["release"])
+        self.expect("--all -N", [])
+        self.assertIn("release\n", self.output)
+
+    @unittest.skipUnless(shutil.which("git"), "git is not installed")
+    def test_only_sweeps_take_their_seed_from_the_commit_and_a_failure_prints_its_command(self):
+        drawn = 'declare_test({0}.drawn {0} COMMAND sh -c "echo {0} has seed $NETSPLIT_SEED. && false")\n'
+        self.write("CMakeLists.txt", PROJECT + drawn.format("slow") + drawn.format("sweeps"))
+        seed = int(self.commit()[:5], 16) + 1
+        self.expect("--all -R drawn", [], code=8)
+        self.assertIn("slow has seed .", self.output)
+        self.assertIn(f"sweeps has seed {seed}.", self.output)
+        printed = re.search("to repeat the failed tests: (.*)", self.output)[1]
+        self.write("sim/new.cpp", "")
+        self.commit()
+        environment = {"PATH": os.environ["PATH"], "HOME": str(self.home), "NETSPLIT_NO_APT": "1"}
+        repeated = subprocess.run(printed, shell=True, cwd=self.root, env=environment, capture_output=True, text=True)
+        self.assertRegex(repeated.stdout, rf"(?s)sweeps has seed {seed}\..* 2 tests failed out of 2")
 
     def test_a_name_selects_groups_only_if_nothing_else_matches(self):
         self.expect("-R ^s", ["story", "story.slow"])
@@ -129,7 +163,7 @@ class RunnerTest(unittest.TestCase):
         self.write("web.code", "1")
         self.write("tools.code", "77")
         self.expect("--all", everything, code=8)
-        self.assertTrue(self.output.endswith("groups: 7 passed, 1 failed, 1 skipped\n"), self.output)
+        self.assertTrue(self.output.endswith("groups: 5 passed, 1 failed, 1 skipped\n"), self.output)
         self.write("web.code", "0")
         self.expect("--all", ["web", "tools"])
         self.expect("--all web", ["web"])
@@ -173,9 +207,8 @@ class RunnerTest(unittest.TestCase):
         self.expect("-LE acceptance", ["net", "story"])
         self.expect("--all --status", [])
         self.assertRegex(self.output, r"\nquick +- +not run")
-        first, *steps = re.findall(r"^step test ?(.*)", (SOURCES / ".ci/run").read_text(), re.MULTILINE)
-        self.assertEqual(first, "tidy")
-        for step, tests in zip(steps, (["golden", "first", "second"], ["net", "story"], ["story.slow", "browser"]), strict=True):
+        steps = re.findall(r"^step test ?(.*)", (SOURCES / ".ci/run").read_text(), re.MULTILINE)
+        for step, tests in zip(steps, (["golden", "first", "second"], ["net", "story", "story.slow", "browser"]), strict=True):
             self.expect(step, tests)
         self.expect("--all", GROUPS)
         self.expect("", ["net", "story", "first", "second"])
@@ -185,7 +218,7 @@ class RunnerTest(unittest.TestCase):
         self.write("netsplit", '#!/bin/sh\necho "$*"\ncase "$*" in fmt* | *--acceptance) exit 8 ;; esac\n')
         done = subprocess.run([self.root / ".ci/run"], capture_output=True, text=True)
         self.assertEqual(done.returncode, 1)
-        self.assertRegex(done.stdout, r"(?s)fmt --check\n.*test tidy\ntidy --new\ntest --acceptance\n.*test --slow")
+        self.assertRegex(done.stdout, r"(?s)fmt --check\n.*tidy --new\n.*test --acceptance\n.*test --all quick slow")
         self.assertEqual(done.stderr, "failed step: ./netsplit fmt --check\nfailed step: ./netsplit test --acceptance\n")
 
     def test_only_acceptance_runs_without_catch2(self):
@@ -207,9 +240,7 @@ class RunnerTest(unittest.TestCase):
 
     @unittest.skipUnless(shutil.which("git"), "git is not installed")
     def test_a_failure_keeps_the_commit_of_the_last_pass(self):
-        self.write(".gitignore", "build\n*.code\n")
-        commit = "git init -q && git add . && git -c user.name=a -c user.email=a commit -qm a && git rev-parse --short=10 HEAD"
-        head = subprocess.check_output(commit, shell=True, cwd=self.root, env={"PATH": os.environ["PATH"]}, text=True).strip()
+        head = self.commit()
         self.expect("--all web", ["web"])
         self.write("web.code", "1")
         self.expect("--all web", ["web"], code=8)

@@ -10,8 +10,11 @@ from pathlib import Path
 
 import generate
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from seeds import seeds  # noqa: E402
+
 PROGRAM = str(Path(sys.argv[1]).resolve())
-SEEDS, FAMILIES = range(1, int(sys.argv[2]) + 1), sys.argv[3:] or list(generate.FAMILIES)
+SEEDS, FAMILIES = seeds(int(sys.argv[2])), sys.argv[3:] or list(generate.FAMILIES)
 ROOT = Path(__file__).resolve().parents[2]
 
 

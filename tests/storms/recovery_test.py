@@ -5,10 +5,14 @@ import json
 import subprocess
 import sys
 import unittest
+from pathlib import Path
 
 import generate
 
-PROGRAM, SEEDS, FAMILIES = sys.argv[1], range(1, int(sys.argv[2]) + 1), sys.argv[3:] or list(generate.FAMILIES)
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "support"))
+from seeds import seeds  # noqa: E402
+
+PROGRAM, SEEDS, FAMILIES = sys.argv[1], seeds(int(sys.argv[2])), sys.argv[3:] or list(generate.FAMILIES)
 # Each of these storms has shown a model that never recovered.
 REGRESSIONS = {"mnesia": [50], "swim": [4, 10], "sharding": [3, 29], "bank": [7], "status-news": [50, 278]}
 # These read from asynchronous replicas, which lag without any fault.
@@ -44,8 +48,8 @@ class Recovery(unittest.TestCase):
 
     def test_each_system_recovers_when_its_faults_have_ended(self):
         for family in FAMILIES:
-            seeds, excused = sorted({*SEEDS, *REGRESSIONS.get(family, [])}), 0
-            for seed in seeds:
+            tried, excused = sorted({*SEEDS, *REGRESSIONS.get(family, [])}), 0
+            for seed in tried:
                 with self.subTest(f"tests/storms/generate.py storm {family} {seed}"):
                     scenario = generate.storm(family, seed)
                     verdicts = zip(scenario["expect"], report(scenario)["expectations"])
@@ -55,7 +59,7 @@ class Recovery(unittest.TestCase):
                     else:
                         self.assertEqual(failed, [])
             with self.subTest(f"most storms of {family} have no excuse"):
-                self.assertLessEqual(excused, max(len(seeds) / 2, 3))
+                self.assertLessEqual(excused, max(len(tried) / 2, 3))
 
 
 unittest.main(argv=sys.argv[:1])

@@ -9,6 +9,7 @@
 #include <sstream>
 #include <string>
 
+#include "sim/base/parse_number.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/setup/blueprint.hpp"
@@ -55,6 +56,11 @@ std::vector<std::filesystem::path> shortest_of_each_protocol(std::vector<std::fi
 bool sweeps_all() {
   const char* const extent = std::getenv("NETSPLIT_SWEEP");
   return extent != nullptr && std::string(extent) == "all";
+}
+
+std::uint64_t first_seed() {
+  const char* const seed = std::getenv("NETSPLIT_SEED");
+  return seed == nullptr ? 1 : parse_number<std::uint64_t>(seed).value();
 }
 
 std::vector<std::filesystem::path> swept_scenarios() {

@@ -1,15 +1,18 @@
 #!/usr/bin/env bash
 # Runs the commands of docs/docker.md and the pods of docs/jobs/kubernetes.yaml, with fake_docker.py as `docker`.
-# It also replays the golden runs with the program and the simulator for browsers of that build.
-# Usage: dockerfile.sh FOLDER. It keeps the build stage in FOLDER until the Dockerfile changes, so ninja compiles only changes.
+# It also replays golden runs with the program and the simulator for browsers of that build.
+# Usage: dockerfile.sh FOLDER [--without-engine]. It keeps the build stage in FOLDER until the Dockerfile changes, so ninja
+# compiles only changes. --without-engine leaves out the simulator for browsers.
 # Without root's rights, mount namespaces, micromamba or a Debian mirror, it exits with 77, which ctest counts as skipped.
 set -euo pipefail
 sources=$(readlink -f -- "$(dirname -- "$0")/../..")
 roots=$(readlink -m -- "$1")
 manifest=$sources/docs/jobs/kubernetes.yaml
 skip() { echo "skipped: $*"; exit 77; }
-. "$sources/tests/toolchains/second_system.sh"
-docker() { FAKE_DOCKER_ROOTS=$roots "$sources/tests/toolchains/fake_docker.py" "$@"; }
+. "$sources/tests/toolchains/certificates.sh"
+has_engine=yes skipped=''
+[[ ${2:-} != --without-engine ]] || has_engine='' skipped=netsplit_engine
+docker() { FAKE_DOCKER_ROOTS=$roots FAKE_DOCKER_SKIP=$skipped "$sources/tests/toolchains/fake_docker.py" "$@"; }
 block() { awk -v wanted="$1" '/^```/ { inside = /shell/ && ++count == wanted; next } inside' "$sources/docs/docker.md"; }
 manifest_value() { sed -n "s/^ *$1: //p" "$manifest"; }
 
@@ -39,9 +42,7 @@ install -d -o "$(id)" -- "$roots/my work"
 cd -- "$roots/my work"
 eval "$(block 2)"
 [[ $(stat -c %u lesson.html) == "$(id)" ]]
-netsplit page netsplits/two-halves --recorded -o recorded.html
-engine_bytes=$(stat -c %s "$roots/image/usr/local/share/netsplit/netsplit-engine.js")
-(($(stat -c %s lesson.html) - $(stat -c %s recorded.html) > engine_bytes / 2))
+"$sources/tests/installed/search_path.sh" "$roots/image/usr/local/bin" "$roots/build/netsplit/build/release"
 
 for language in python elixir; do netsplit new protocol heartbeat --language $language; rm heartbeat.json; done
 netsplit run two-halves --program 'python3 heartbeat.py' -q
@@ -61,6 +62,12 @@ for ((index = 0; index < $(manifest_value completions); ++index)); do
 done
 eval "$(block 4)"  # Fails if a run is missing.
 
-docker run -v "$roots/build/netsplit:/data" --entrypoint tests/golden/replay.sh netsplit \
+docker run -v "$roots/build/netsplit:/data" -e NETSPLIT_GOLDEN_SEEDS=first --entrypoint tests/golden/replay.sh netsplit \
   /usr/local/bin/netsplit tests/golden/scenarios.tsv
-in_system "$roots/build" node /netsplit/{tests/gui/web/browser/golden.js,build/web/gui/web/engine/netsplit_wasm.js,tests/golden/scenarios.tsv} 1
+[[ $has_engine ]] || exit 0
+
+netsplit page netsplits/two-halves --recorded -o recorded.html
+engine_bytes=$(stat -c %s "$roots/image/usr/local/share/netsplit/netsplit-engine.js")
+(($(stat -c %s lesson.html) - $(stat -c %s recorded.html) > engine_bytes / 2))
+cd -- "$roots/build/netsplit"
+node tests/gui/web/browser/golden.js build/web/gui/web/engine/netsplit_wasm.js tests/golden/scenarios.tsv 1

@@ -3,7 +3,7 @@
 
 Each stage is a folder in $FAKE_DOCKER_ROOTS, which starts as a copy of the Debian 13 in its folder `base`.
 A named stage is reused if its folder exists. The host's micromamba replaces that of its image.
-Unknown instructions and flags are errors.
+A RUN that has the word $FAKE_DOCKER_SKIP is left out. Unknown instructions and flags are errors.
 """
 
 import argparse
@@ -86,10 +86,10 @@ def build(options: argparse.Namespace) -> int:
                 copy_context(options.context, stage.folder(target))
             case ["COPY", "--from=mambaorg/micromamba:2", "/bin/micromamba", target]:
                 shutil.copy(shutil.which("micromamba") or sys.exit("micromamba is not installed"), stage.folder(target))
-            case ["COPY", source, target] if target.endswith("/"):
-                shutil.copy(options.context / source, stage.folder(target))
             case ["COPY", origin, source, target] if origin.startswith("--from="):
                 subprocess.check_call(["cp", "-aT", f"{ROOTS}/{origin.removeprefix('--from=')}{source}", stage.folder(target)])
+            case ["RUN", *words] if os.environ.get("FAKE_DOCKER_SKIP") in words:
+                print("left out")
             case ["RUN", *_]:
                 if code := stage.execute(["/bin/sh", "-c", rest], arguments):
                     return code

@@ -16,6 +16,7 @@
 #include "tests/support/catch.hpp"
 #include "tests/support/cluster_run.hpp"
 #include "tests/support/run_text.hpp"
+#include "tests/support/sweep.hpp"
 
 namespace netsplit::incident {
 namespace {
@@ -243,8 +244,8 @@ TEST_CASE("the logs of 100 drawn incidents give their clusters and singletons", 
   check_incidents(1, 100);
 }
 
-TEST_CASE("the logs of 2000 further incidents give their clusters and singletons", "[.][drawn-incidents]") {
-  check_incidents(101, 2000);
+TEST_CASE("the logs of 400 further incidents give their clusters and singletons", "[.][drawn-incidents]") {
+  check_incidents(100 + netsplit::tests::first_seed(), 400);
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Reviews random settings and layouts, and holds each answer against runs that a batch makes again.
 
-Usage: prices_test.py PROGRAM CASES_OF_EACH_SYSTEM [FIRST_SEED]
+Usage: prices_test.py PROGRAM CASES_OF_EACH_SYSTEM
 """
 
 import json
@@ -17,9 +17,11 @@ from collections import Counter, defaultdict
 from contextlib import closing
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "support"))
+from seeds import seeds  # noqa: E402
+
 PROGRAM = str(Path(sys.argv[1]).resolve())
-FIRST = int(sys.argv[3]) if len(sys.argv) > 3 else 1
-SEEDS = range(FIRST, FIRST + int(sys.argv[2]))
+SEEDS = seeds(int(sys.argv[2]))
 del sys.argv[1:]
 # docs/reference/database-advice.md defines the outage that counts as lasting.
 LASTING_OUTAGE = 95
@@ -206,7 +208,8 @@ class Prices(unittest.TestCase):
             for system in redis, patroni, pekko:
                 self.check(system, seed)
         print(dict(self.seen))
-        for kind in "figures", "worse", "claims":
+        # A few drawn cases need not have a change with a price.
+        for kind in ("figures", "worse", "claims") if len(SEEDS) >= 5 else ("figures",):
             self.assertGreater(self.seen[kind], 0, kind)
 
 
