@@ -1,7 +1,7 @@
 # The number of compilers that run at once, for ./netsplit. Needs command_line.sh.
 
-# The largest units need 1.5 GB.
-compiler_kb=1500000
+# The largest units need 1.9 GB, by `/usr/bin/time -v`.
+compiler_kb=2000000
 
 value_of() { awk -v key="$1" '$1 == key { print $2 }'; }  # value_of KEY: reads lines of the form "KEY VALUE".
 
@@ -60,10 +60,10 @@ lacked_memory() {
 
 # Halves jobs after a compiler lacked memory. Exits with 2 if only one was running.
 use_fewer_jobs() {
-  tell 'a compiler was killed or ran out of memory. Each one needs up to 1.5 GB.' \
-    'un compilador se ha quedado sin memoria o el sistema lo ha detenido. Cada uno necesita hasta 1,5 GB.'
-  ((jobs > 1)) || refuse 'only one compiler was running. Close other programs, or give the machine or container 2 GB (docs/install.md). The next call continues the build.' \
-    'solo había un compilador en marcha. Cierre otros programas o asigne 2 GB a la máquina o al contenedor (docs/install.md). La próxima vez, la compilación seguirá donde se quedó.'
+  tell 'a compiler was killed or ran out of memory. Each one needs up to 2 GB.' \
+    'un compilador se ha quedado sin memoria o el sistema lo ha detenido. Cada uno necesita hasta 2 GB.'
+  ((jobs > 1)) || refuse 'only one compiler was running. Close other programs, or give the machine or container 2.5 GB (docs/install.md). The next call continues the build.' \
+    'solo había un compilador en marcha. Cierre otros programas o asigne 2,5 GB a la máquina o al contenedor (docs/install.md). La próxima vez, la compilación seguirá donde se quedó.'
   tell "continuing with $((jobs / 2)) at a time instead of $jobs. CMAKE_BUILD_PARALLEL_LEVEL sets the number." \
     "se continúa con $((jobs / 2)) a la vez en lugar de $jobs. CMAKE_BUILD_PARALLEL_LEVEL fija ese número."
   jobs=$((jobs / 2))

@@ -51,6 +51,6 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
   NETSPLIT_NO_APT=1               no instala ni descarga; enumera lo que falta
   NETSPLIT_BUILD_DIR=DIR          compila en DIR. Por defecto, en build/
   CMAKE_BUILD_PARALLEL_LEVEL=N    usa N compiladores a la vez. Por defecto, uno
-                                  por núcleo y por cada 1,5 GB de memoria libre
+                                  por núcleo y por cada 2 GB de memoria libre
 
 Los demás comandos son los del simulador.

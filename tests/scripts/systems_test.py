@@ -142,7 +142,7 @@ class Compilers(System):
 
     def test_the_cores_and_the_available_memory_both_limit_the_compilers(self):
         self.assertEqual(self.jobs(), [16])
-        for size, count in ((64 * GB, 16), (8 * GB, 5), (4 * GB, 2), (GB, 1)):
+        for size, count in ((64 * GB, 16), (9 * GB, 4), (5 * GB, 2), (3 * GB, 1), (GB, 1)):
             self.available(size)
             self.assertEqual(self.jobs(), [count])
 
@@ -153,7 +153,7 @@ class Compilers(System):
         self.assertEqual(self.jobs(), [16])
         cached = f"anon {GB}\nactive_file {2 * GB}\ninactive_file {4 * GB}"
         self.group("user.slice", {"memory.max": 8 * GB, "memory.current": 7 * GB, "memory.stat": cached})
-        self.assertEqual(self.jobs(), [4])
+        self.assertEqual(self.jobs(), [3])
         self.group("user.slice/job", {"memory.high": GB // 2})
         self.assertEqual(self.jobs(), [1])
 
@@ -162,7 +162,7 @@ class Compilers(System):
         self.write("root/proc/self/cgroup", "5:cpu,cpuacct:/docker/ab12\n4:memory:/docker/ab12\n0::/")
         self.group("memory", {"memory.limit_in_bytes": 9223372036854771712, "memory.usage_in_bytes": GB})
         self.assertEqual(self.jobs(), [16])
-        self.group("memory", {"memory.limit_in_bytes": 4 * GB, "memory.usage_in_bytes": GB // 10})
+        self.group("memory", {"memory.limit_in_bytes": 5 * GB, "memory.usage_in_bytes": GB // 10})
         self.assertEqual(self.jobs(), [2])
 
     def test_the_variable_of_cmake_overrides_both(self):
