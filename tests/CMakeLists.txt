@@ -103,9 +103,9 @@ endforeach()
 
 set(languages Python3::Interpreter "${tests}/programs/languages_test.py" ${program})
 declare_test(programs.python slow FOLDER programs BUILDS netsplit COMMAND ${languages} Python)
-declare_test(programs.elixir slow FOLDER programs BUILDS netsplit NEEDS elixir COMMAND ${languages} Elixir)
+declare_test(programs.elixir sweeps FOLDER programs BUILDS netsplit NEEDS elixir COMMAND ${languages} Elixir)
 declare_test(programs.java sweeps FOLDER programs BUILDS netsplit NEEDS default-jdk-headless scala COMMAND ${languages} Java)
-declare_test(programs.exercises slow FOLDER programs BUILDS netsplit COMMAND Python3::Interpreter "${tests}/programs/exercises_test.py" ${program})
+declare_test(programs.exercises sweeps FOLDER programs BUILDS netsplit COMMAND Python3::Interpreter "${tests}/programs/exercises_test.py" ${program})
 set(stages FOLDER labs BUILDS netsplit COMMAND Python3::Interpreter "${tests}/labs/stages_test.py" ${program})
 declare_test(labs.solutions slow ${stages} 1 Solutions.test_solutions_pass PROPERTIES COST 100)
 declare_test(labs.rules slow ${stages} 1 Mistakes PROPERTIES ENVIRONMENT EVERY_NTH_MISTAKE=3 COST 100)
@@ -121,14 +121,13 @@ set(storms FOLDER storms BUILDS netsplit COMMAND Python3::Interpreter -B "${test
 declare_test(storms.recovery slow ${storms} 8)
 declare_test(storms.recovery.all sweeps ${storms} 60 PROPERTIES COST 100)
 set(probes FOLDER storms BUILDS netsplit netsplit_page COMMAND Python3::Interpreter -B "${tests}/storms/commands_test.py" ${program})
-declare_test(storms.commands slow ${probes} 1)
-declare_test(storms.commands.all sweeps ${probes} 1)
+declare_test(storms.commands sweeps ${probes} 1)
 set(class Python3::Interpreter "${tests}/grading/class_test.py" ${program})
 declare_test(grading.class quick FOLDER grading BUILDS netsplit COMMAND ${class} Forty Identity Lists)
 declare_test(grading.programs slow FOLDER grading BUILDS netsplit NEEDS elixir bubblewrap COMMAND ${class} Programs)
 declare_test(tidy.declared_facts quick FOLDER tidy COMMAND Python3::Interpreter "${tests}/tidy/declared_facts_test.py")
 declare_test(tidy.replay_systems quick FOLDER tidy COMMAND Python3::Interpreter "${tests}/tidy/replay_systems_test.py")
-declare_test(explain.remedies slow FOLDER explain BUILDS netsplit COMMAND Python3::Interpreter "${tests}/explain/remedies_test.py" ${program})
+declare_test(explain.remedies sweeps FOLDER explain BUILDS netsplit COMMAND Python3::Interpreter "${tests}/explain/remedies_test.py" ${program})
 set(answers FOLDER explain BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/explain/random_answers_test.py" ${program})
 declare_test(explain.answers.all sweeps ${answers} 3)
 declare_test(report.endings quick FOLDER report BUILDS netsplit COMMAND Python3::Interpreter "${tests}/report/endings_test.py" ${program})
@@ -150,8 +149,8 @@ declare_test(review.readers sweeps ${readers} Counts Wrappers Verdicts)
 declare_test(review.pekko sweeps ${readers} Pekko)
 declare_test(review.unknown_keys sweeps ${readers} UnknownKeys)
 set(real_logs FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${tests}/clusters/incident/real_logs_test.py" ${program})
-declare_test(incidents.claims slow ${real_logs} Claims)
-declare_test(incidents.layouts sweeps ${real_logs} Layouts)
+declare_test(incidents.sample slow ${real_logs} Claims.test_the_summary_names_two_singletons Claims.test_each_timeout_of_erlang_has_its_row)
+declare_test(incidents.claims sweeps ${real_logs} Claims Layouts)
 declare_test(incidents.doubts sweeps ${real_logs} Doubts)
 declare_test(incidents.states sweeps ${real_logs} States)
 declare_test(incidents.real sweeps ${real_logs} PekkoScore)
@@ -195,11 +194,7 @@ declare_experiments(slow pekko pekko-reno pekko-large sharding erlang etcd-fault
 file(GLOB notebooks CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/notebooks/*.ipynb")
 foreach(notebook IN LISTS notebooks)
   get_filename_component(name "${notebook}" NAME_WE)
-  set(tier sweeps)
-  if(name STREQUAL "first")
-    set(tier slow)
-  endif()
-  declare_test(notebook.${name} ${tier} FOLDER notebooks BUILDS netsplit NEEDS jupyter
+  declare_test(notebook.${name} sweeps FOLDER notebooks BUILDS netsplit NEEDS jupyter
                COMMAND "${tests}/notebooks/notebooks.sh" ${program} "${PROJECT_BINARY_DIR}/notebooks" ${name})
 endforeach()
 
@@ -211,7 +206,8 @@ declare_test(stored_help.window slow FOLDER scripts BUILDS netsplit netsplit_pag
 declare_test(reference_pages quick FOLDER scripts BUILDS netsplit
              COMMAND Python3::Interpreter "${tests}/dev/reference_pages.py" ${program})
 # The scripts that select and run tests, and those that must fail CI.
-declare_test(scripts.runner quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/runner_test.py")
+declare_test(scripts.runner quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/runner_test.py"
+             PROPERTIES COST 50)
 declare_test(scripts.systems quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/systems_test.py")
 declare_test(scripts.transcript quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/transcript_test.py")
 declare_test(scripts.one_build slow FOLDER scripts NEEDS window COMMAND Python3::Interpreter "${tests}/scripts/one_build_test.py")
@@ -221,16 +217,17 @@ declare_test(scripts.tools quick FOLDER scripts COMMAND Python3::Interpreter -B 
 declare_test(scripts.lint slow FOLDER scripts NEEDS git clang-tidy-22 COMMAND Python3::Interpreter "${tests}/scripts/lint_test.py")
 
 if(NETSPLIT_BENCH)
-  declare_test(bench slow FOLDER bench BUILDS netsplit_bench netsplit_gui_bench NEEDS window
-               COMMAND netsplit_bench --rounds 1 --filter "with a total" PROPERTIES PASS_REGULAR_EXPRESSION "\nclaim .* with a total")
+  # The option NETSPLIT_GUI defines the window's benchmark.
+  declare_test(bench slow FOLDER bench NEEDS window COMMAND "${tests}/bench/compiles.sh" "${PROJECT_BINARY_DIR}")
 endif()
 
 declare_test(installed.search_path quick FOLDER installed BUILDS netsplit netsplit_page
              COMMAND "${tests}/installed/search_path.sh" $<TARGET_FILE_DIR:netsplit>)
 # What somebody has who installed it.
 set(installed FOLDER installed BUILDS all COMMAND)
-declare_test(installed slow ${installed} "${tests}/installed/installed.sh" "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}"
-             PROPERTIES COST 100)
+set(as_user ${installed} "${tests}/installed/installed.sh" "${PROJECT_BINARY_DIR}" "${PROJECT_SOURCE_DIR}")
+declare_test(installed slow ${as_user} PROPERTIES COST 50)
+declare_test(installed.all sweeps ${as_user} --all PROPERTIES COST 100)
 declare_test(installed.fetched packages NEEDS git ${installed} "${tests}/installed/fetched.sh" ${program} "${PROJECT_SOURCE_DIR}")
 declare_test(installed.window sweeps NEEDS window ${installed} "${tests}/installed/window.sh" "${PROJECT_BINARY_DIR}")
 declare_test(installed.package packages NEEDS window dpkg-dev lintian mmdebstrap debian-archive-keyring

@@ -56,12 +56,13 @@ set(cli_slow BUILDS netsplit_families)
 set(run_libraries rt)  # timer_create(), before glibc 2.34
 set(gui_libraries netsplit_gui_model)
 # The group `sweeps` runs the slow cases of these folders.
-set(folders_too_slow_for_ci cli clusters gui)
+set(folders_too_slow_for_ci causes cli clusters gui)
 # The commands of the documentation write pages and take screenshots.
 set(docs_slow BUILDS netsplit_page)
 if(NETSPLIT_GUI OR NETSPLIT_CONFIGURATIONS)
   list(APPEND docs_slow netsplit_gui NEEDS window)
 endif()
+list(APPEND docs_slow PROPERTIES COST 150)
 
 file(GLOB_RECURSE test_sources CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" "*_test.cpp")
 list(FILTER test_sources EXCLUDE REGEX "^(bench|fuzz|support|tidy|gui/window|gui/web/browser|compat)/")
@@ -124,7 +125,8 @@ if(NETSPLIT_GUI)
   set_source_files_properties(gui/window/main.cpp gui/window/trouble_test.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()
 set(in_window FOLDER gui/window NEEDS window)
-declare_cases(window slow netsplit_gui_tests "~[sweep]~[.]" ${in_window} PROPERTIES COST 100)
+declare_cases(window slow netsplit_gui_tests "~[slow]~[sweep]~[.]" ${in_window} PROPERTIES COST 100)
+declare_cases(window.slow sweeps netsplit_gui_tests "[slow]~[sweep]~[.]" ${in_window})
 declare_cases(window.scenarios slow netsplit_gui_tests "[sweep]" ${in_window} PROPERTIES COST 50)
 declare_cases(sweep.window sweeps netsplit_gui_tests "[sweep]" ${in_window} ${all_scenarios} COST 100)
 

@@ -135,7 +135,7 @@ add_unit(kernel run .)
 # These sources read every line of a log.
 set_source_files_properties(clusters/logs/messages.cpp clusters/logs/streams.cpp clusters/logs/timestamp.cpp
                             clusters/logs/records.cpp clusters/logs/json_records.cpp
-                            PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>" SKIP_PRECOMPILE_HEADERS ON)
+                            PROPERTIES COMPILE_OPTIONS "$<$<NOT:$<CONFIG:Debug>>:-O2>")
 
 # g++ reports an iterator in the shortest paths of Boost.Graph as uninitialised.
 set_source_files_properties(net/layout.cpp PROPERTIES COMPILE_OPTIONS "$<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>")
@@ -159,7 +159,7 @@ foreach(part IN LISTS parts)
                                                  pugixml::pugixml)
   use_units(netsplit_${part})
 endforeach()
-# SQLiteCpp adds -pthread before glibc 2.34, and g++ then ignores the precompiled header. So only this part links it.
+# SQLiteCpp may add -pthread, which would disable the precompiled header of other parts.
 target_link_libraries(netsplit_tools PRIVATE SQLiteCpp netsplit::file_libraries)
 target_link_libraries(netsplit_commands PRIVATE netsplit::file_libraries)
 require_every_case(netsplit_kernel netsplit_recorders netsplit_tools netsplit_texts netsplit_commands)
@@ -186,10 +186,7 @@ if(other_family_sources)
   precompile(protocol HEADERS deque set sim/base/say.hpp sim/node/badge.hpp sim/node/protocol.hpp)
   use_precompiled(protocol netsplit_other_family)
 endif()
-# In these builds, the two lower optimisation levels are the same.
+# In these builds, the two lower optimisation levels are the same. In others, a second set of headers costs more than it saves.
 if(EMSCRIPTEN OR CMAKE_BUILD_TYPE STREQUAL "Debug")
   use_precompiled(simulation netsplit_recorders netsplit_tools)
-else()
-  precompile(recording LEVEL ${less_optimised} HEADERS ${simulation_headers})
-  use_precompiled(recording netsplit_recorders netsplit_tools)
 endif()

@@ -51,7 +51,8 @@ def measured_cells(program: Path, command: str) -> str:
 
 def machine(program: Path) -> str:
     models = re.findall(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text(encoding="utf-8")) or [platform.machine()]
-    compiler = re.findall(r"CMAKE_CXX_COMPILER:\w+=(.*)", (program.parent / "CMakeCache.txt").read_text(encoding="utf-8"))[0]
+    cache = (program.resolve().parents[1] / "CMakeCache.txt").read_text(encoding="utf-8")
+    compiler = re.findall(r"CMAKE_CXX_COMPILER:\w+=(.*)", cache)[0]
     version = subprocess.check_output([compiler, "--version"], text=True).splitlines()[0]
     system = platform.freedesktop_os_release()["PRETTY_NAME"]
     return f"Machine: {len(os.sched_getaffinity(0))} cores of {models[0]}, {system}, {version}."

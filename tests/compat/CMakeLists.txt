@@ -39,7 +39,7 @@ foreach(target compat_checkout compat_protocol_tests compat_program compat_reaso
 endforeach()
 
 declare_cases(compat-protocols quick compat_protocol_tests "~[.]" FOLDER compat)
-declare_test(compat-program quick FOLDER compat BUILDS compat_program COMMAND compat_program "${then}/program/huts.json")
+declare_test(compat-program sweeps FOLDER compat BUILDS compat_program COMMAND compat_program "${then}/program/huts.json")
 declare_test(compat-readers quick FOLDER compat ACCEPTANCE stored BUILDS netsplit
              COMMAND Python3::Interpreter "${then}/readers.py" ${program})
 declare_test(compat-command-line quick FOLDER compat BUILDS netsplit compat_netsplit
@@ -54,5 +54,5 @@ declare_test(compat-samples-0.4.0 slow ${check_samples} "${CMAKE_CURRENT_SOURCE_
 # With --all, it also runs Java, which an acceptance test may not need.
 declare_test(compat-samples-0.4.0.all slow FOLDER compat BUILDS netsplit NEEDS default-jdk-headless
              COMMAND "${CMAKE_COMMAND}" -E chdir $<TARGET_FILE_DIR:netsplit> bash "${CMAKE_CURRENT_SOURCE_DIR}/9273ea93/check.sh" --all)
-declare_test(compat-reasons quick FOLDER compat BUILDS compat_reasons COMMAND compat_reasons "${samples}/ledger.json")
+declare_test(compat-reasons sweeps FOLDER compat BUILDS compat_reasons COMMAND compat_reasons "${samples}/ledger.json")
 set_tests_properties(compat-reasons PROPERTIES PASS_REGULAR_EXPRESSION "explained: 3 of 3")

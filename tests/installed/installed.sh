@@ -1,8 +1,9 @@
 #!/usr/bin/env bash
 # What a user does who has the packages and no checkout: runs a scenario by its name, writes a protocol and a strategy, builds
-# the program with them, and a program on the library, as docs/extending/library.md has it. Usage: installed.sh BUILD SOURCES
+# the program with them. Usage: installed.sh BUILD SOURCES [--all]
+# --all also replaces shipped protocols, runs the user's tests, and builds the program of docs/extending/library.md.
 set -euo pipefail
-build=$1 sources=$2
+build=$1 sources=$2 all=${3:-}
 there=$(mktemp -d)
 trap 'rm -rf -- "$there"' EXIT
 fail() { printf 'installed.sh: %s\n' "$*" >&2; exit 1; }
@@ -66,7 +67,7 @@ rm -r old
 # A project that was written for the first version still builds.
 sed -i 's/netsplit [0-9.]* REQUIRED/netsplit 0.1 REQUIRED/' CMakeLists.txt
 # A protocol may have the name of a shipped one, and of its type.
-for name in deployment pod; do
+for name in ${all:+deployment pod}; do
   mkdir protocols/$name
   rename="s/my[-_]raft/$name/g; s/MyRaft/${name^}/g; s/Deployment/Rollout/g"
   for ending in hpp cpp; do sed "$rename" protocols/my_raft/my_raft.$ending >protocols/$name/$name.$ending; done
@@ -76,10 +77,10 @@ done
 echo 'install(TARGETS mine)' >>CMakeLists.txt
 cmake -S . -B build -G Ninja "-DCMAKE_INSTALL_RPATH=$there/mine/lib" >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
 cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
-build/mine check scenarios/my-raft.json scenarios/own-*.json
+build/mine check scenarios/my-raft.json ${all:+scenarios/own-*.json}
 build/mine run arena/3-2 --set split-brain.strategy=my-rule --quiet || [[ $? == 1 ]]
 build/mine describe split-brain | grep my-rule >/dev/null || fail 'describe does not know the strategy'
-(cd build && ctest --output-on-failure)
+[[ ! $all ]] || (cd build && ctest --output-on-failure)
 build/mine page scenarios/my-raft.json -o raft.html 2>said && [[ ! -s said ]] || fail "a page, and: $(cat said)"
 grep -q my-raft raft.html || fail 'the page does not know the protocol'
 netsplit new protocol my-raft 2>said && fail 'a protocol was written over'
@@ -91,6 +92,12 @@ build/mine batch merge part-*.sqlite -o raft.sqlite
 build/mine compare raft.sqlite >said
 netsplit compare raft.sqlite >>said  # also shown by a program that does not know the protocol
 
+echo '— no program searches the current folder for libraries'
+"$sources/tests/installed/search_path.sh" "$build" "$there"
+mkdir submissions
+(cd submissions && touch libz.so.1 libstdc++.so.6 libc.so.6 && netsplit --version && "$build/netsplit" --version && ../build/mine --version)
+[[ $all ]] || exit 0
+
 echo '— the program of docs/extending/library.md'
 mkdir story && cd story
 awk '/^```/ { file = $0 == "```cmake" ? "CMakeLists.txt" : $0 == "```cpp" ? "story.cpp" : ""; next } file { print > file }' \
@@ -99,12 +106,7 @@ cmake -S . -B build -G Ninja >"$there/log" 2>&1 || { cat "$there/log"; exit 1; }
 cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
 build/story | tee said
 [[ $(grep -c '^seed' said) == 10 ]] || fail 'ten seeds have ten lines'
-
-echo '— no program searches the current folder for libraries'
-"$sources/tests/installed/search_path.sh" "$build" "$there"
-mkdir submissions && (cd submissions && touch libz.so.1 libstdc++.so.6 libc.so.6 && netsplit --version && "$build/netsplit" --version)
-
-echo '— the headers'
+"$sources/tests/installed/search_path.sh" build
 while read -r header; do
   [[ -f $there/usr/include/netsplit/$header ]] || fail "the released header $header is not installed"
 done < <(cat "$sources"/tests/compat/*/headers.list)

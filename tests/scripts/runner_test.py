@@ -218,7 +218,9 @@ class RunnerTest(unittest.TestCase):
         self.write("netsplit", '#!/bin/sh\necho "$*"\ncase "$*" in fmt* | *--acceptance) exit 8 ;; esac\n')
         done = subprocess.run([self.root / ".ci/run"], capture_output=True, text=True)
         self.assertEqual(done.returncode, 1)
-        self.assertRegex(done.stdout, r"(?s)fmt --check\n.*tidy --new\n.*test --acceptance\n.*test --all quick slow")
+        self.assertRegex(
+            done.stdout, r"(?s)two-halves\n.*test --acceptance\n.*fmt --check\n.*tidy --new\n.*test --all quick slow"
+        )
         self.assertEqual(done.stderr, "failed step: ./netsplit fmt --check\nfailed step: ./netsplit test --acceptance\n")
 
     def test_only_acceptance_runs_without_catch2(self):

@@ -187,7 +187,7 @@ TEST_CASE("with the keyboard alone: seven members in three zones, one cut off, a
   b.check_saving([&] { b.key(Qt::Key_S, Qt::ControlModifier); });
 }
 
-TEST_CASE("with the mouse alone: a web application with a slow database") {
+TEST_CASE("with the mouse alone: a web application with a slow database", "[slow]") {
   Building b;
   for (const char* button : {"new-scenario", "recipe:web", "tool:slow"}) b.click(button);
   b.settle();
@@ -196,7 +196,7 @@ TEST_CASE("with the mouse alone: a web application with a slow database") {
   b.check_saving([&] { b.click("build-save"); });
 }
 
-TEST_CASE("with the keyboard alone: a web application with a slow database") {
+TEST_CASE("with the keyboard alone: a web application with a slow database", "[slow]") {
   Building b;
   b.begin();
   for (const char* button : {"recipe:web", "tool:slow"}) {
@@ -352,7 +352,7 @@ TEST_CASE("in a lesson, a cut by hand offers to replace the file's fault") {
   CHECK(b.bench().ending().brief.en == "4 left");
 }
 
-TEST_CASE("a slow database shows failed requests, Save ends the notice, and New resets the tool") {
+TEST_CASE("a slow database shows failed requests, Save ends the notice, and New resets the tool", "[slow]") {
   Building b;
   b.begin();
   b.click("recipe:web");

@@ -25,7 +25,7 @@ TEST_CASE("a scenario is recorded to its end, to the fingerprint of the command 
   CHECK(w.desk.recording()->events == straight.counters().events);
 }
 
-TEST_CASE("seeking forward and back to any point gives the state of the straight run") {
+TEST_CASE("seeking forward and back to any point gives the state of the straight run", "[slow]") {
   OpenWindow w("scenarios/arena/3-2.json");
   REQUIRE(w.settle());
   std::minstd_rand random(7);

@@ -32,7 +32,7 @@ constexpr Screen kScreens[] = {{"1366x768", {1366, 728}, 1, false},
 
 }  // namespace
 
-TEST_CASE("at every stop of the lessons that are taught first, all has room on every screen") {
+TEST_CASE("at every stop of the lessons that are taught first, all has room on every screen", "[slow]") {
   Desk desk(Language::english);
   MainWindow window(desk);
   window.show_lesson(true);

@@ -132,7 +132,7 @@ TEST_CASE("names of nodes are set off in the answer, and need no quotation marks
   CHECK(reasons->toHtml().contains(QStringLiteral("font-weight:700;\">c</span>")));
 }
 
-TEST_CASE("the scenario's note comes before the mechanism") {
+TEST_CASE("the scenario's note comes before the mechanism", "[slow]") {
   OpenWindow w("scenarios/field/fast-errors.json");
   REQUIRE(w.settle());
   w.desk.explain_expectation(0);

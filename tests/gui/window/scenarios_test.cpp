@@ -191,7 +191,7 @@ TEST_CASE("another scenario opened in the midst of a recording takes its place")
   CHECK(desk.blueprint()->scenario.node_count() == desk.moment()->nodes.size());
 }
 
-TEST_CASE("a run of a million records is recorded, sought through, and drawn") {
+TEST_CASE("a run of a million records is recorded, sought through, and drawn", "[slow]") {
   Overrides overrides;
   overrides.sets = {"/length=3h"};
   OpenWindow w("scenarios/arena/3-2.json", Language::english, overrides);
@@ -244,7 +244,7 @@ TEST_CASE("every pane can be drawn as SVG and as PNG") {
   }
 }
 
-TEST_CASE("each kind of slide is written in each of its formats") {
+TEST_CASE("each kind of slide is written in each of its formats", "[slow]") {
   const netsplit::tests::Folder folder;
   OpenWindow w("scenarios/scaling/services.json");
   REQUIRE(w.settle());

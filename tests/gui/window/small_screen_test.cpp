@@ -52,7 +52,7 @@ TEST_CASE("the window never asks for more than a low screen, with another run an
   }
 }
 
-TEST_CASE("the window never grows by another view of the run, nor by larger letters") {
+TEST_CASE("the window never grows by another view of the run, nor by larger letters", "[slow]") {
   constexpr QSize kMaximized(1358, 728);
   for (const char* scenario : {"scenarios/arena/3-2.json", "scenarios/fallacies/1-reliable.json"})
     for (const Language language : {Language::english, Language::spanish}) {

@@ -222,8 +222,8 @@ TEST_CASE("what explains the selection is drawn strongly, and the rest dim") {
   CHECK(strong == 1);
 }
 
-TEST_CASE(
-    "a long recording is looked through on the engine's thread, and is there when the desk has settled") {
+TEST_CASE("a long recording is looked through on the engine's thread, and is there when the desk has settled",
+          "[slow]") {
   Shown s("scenarios/lessons/power-of-two.json");
   REQUIRE(s.settled);
   CHECK(s.w.desk.recording()->entries.size() > 100'000);

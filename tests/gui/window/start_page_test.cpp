@@ -144,7 +144,7 @@ TEST_CASE("a click opens a scenario, and each button sends its signal") {
   CHECK(name_of(p.page.shelves().next()).starts_with("incidents/"));
 }
 
-TEST_CASE("on every screen, a card has its whole headline, and the description in its tool tip") {
+TEST_CASE("on every screen, a card has its whole headline, and the description in its tool tip", "[slow]") {
   for (const Language language : {Language::english, Language::spanish})
     for (const QSize size : {QSize(1366, 700), QSize(1920, 1000), QSize(911, 460)}) {
       Page p(language, size);
