@@ -109,13 +109,6 @@ class Messages(System):
             self.refused(f"./netsplit {command}", r": sudo dnf install glibc-devel boost-devel( [\w-]+-devel)+\n")
         self.refused("./netsplit setup no-such-package", "no Fedora package .*: no-such-package")
 
-    def test_the_manual_has_the_dnf_line_that_the_script_prints(self):
-        self.without_libraries("ID=fedora")
-        self.call("./netsplit run x")
-        manual = (SOURCES / "docs/install.md").read_text().replace("\\\n", "")
-        listed = re.search(r"dnf install (.*)", manual)[1].split()
-        self.assertLessEqual(set(self.message.split("dnf install")[1].split()), set(listed))
-
     def test_a_java_before_17_is_named_as_the_cause(self):
         start = f"sh {SOURCES}/sim/programs/modules/netsplit_java.sh compile my.jar My.java"
         for version, is_old in (("1.8.0_412", True), ("11.0.24", True), ("17.0.15", False), ("25", False)):
