@@ -6,6 +6,7 @@ Instala los paquetes que faltan, recompila netsplit si hace falta y lo ejecuta.
   ./netsplit notebook [NOMBRE]    ejecuta un estudio de notebooks/ y dibuja sus
                                   gráficas. Sin NOMBRE: enumera los estudios
   ./netsplit setup [PAQUETE…]     instala los paquetes de desarrollo, o PAQUETE…
+                                  Herramientas: g++, cmake, nodejs, emscripten
   ./netsplit build [PRESET]       compila netsplit, o un preset de
                                   CMakePresets.json. Por defecto, release
   ./netsplit build test           compila, con avisos, todo lo que prueba la

@@ -78,9 +78,6 @@ apt_get() {  # apt_get WORD…: runs apt-get for `need`, whose $sudo and $missin
 
 need() {  # need PACKAGE…: installs those that are missing, or says which they are and ends with 2.
   local package wanted_tools=() missing=() sudo=() obstacle=()
-  [[ $1 != g++ || ! ${CXX:-} ]] || compiler --version >/dev/null 2>&1 ||
-    refuse "CXX is \"$CXX\", which does not start. Install that compiler, or unset CXX." \
-      "CXX vale \"$CXX\", que no se puede ejecutar. Instale ese compilador o borre la variable CXX."
   # The compiler comes first, because it finds the headers.
   for package; do ! is_tool "$package" || wanted_tools+=("$package"); done
   need_tools "${wanted_tools[@]}"

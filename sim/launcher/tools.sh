@@ -3,10 +3,21 @@
 
 tools=(g++ cmake nodejs emscripten)
 # All clones of a user share the fetched tools. A tool is complete if, and only if, its folder has bin/.
-tools_home=${XDG_CACHE_HOME:-${HOME:-$builds}/.cache}/netsplit/tools
+tools_home=${HOME:-$builds}/.cache/netsplit/tools
+[[ ${XDG_CACHE_HOME:-} != /* ]] || tools_home=$XDG_CACHE_HOME/netsplit/tools  # The XDG specification ignores a relative path.
 fetched_path=''  # The folders that use_fetched_tools has put into PATH, each followed by a colon.
 
 is_tool() { [[ " ${tools[*]} " == *" $1 "* ]]; }
+
+package_named() {  # package_named WORD: prints the name that `need` has for a tool, or else the word.
+  case ${1,,} in
+    g++ | gcc) echo g++ ;;
+    cmake) echo cmake ;;
+    nodejs | node.js | node | npm) echo nodejs ;;
+    emscripten | em++ | emcc) echo emscripten ;;
+    *) echo "$1" ;;
+  esac
+}
 
 describe_tool() {  # describe_tool TOOL: sets title, least (a version), folder, and the approximate download_mb and disk_mb.
   case $1 in
@@ -38,7 +49,7 @@ version_of() {  # version_of TOOL: prints nothing if PATH lacks the tool, or a p
 
 has_tool() {  # has_tool TOOL: succeeds if PATH has a version that is new enough.
   local title least folder download_mb disk_mb
-  # CMake checks a compiler that CXX names, because it need not be g++.
+  # check_named_compiler checks the compiler that CXX names.
   [[ $1 != g++ || ! ${CXX:-} ]] || return 0
   describe_tool "$1"
   ! is_older "$(version_of "$1")" "$least"
@@ -54,33 +65,46 @@ use_fetched_tools() {  # Puts each fetched tool first in PATH, unless PATH has a
   done
 }
 
-list_tools() {  # list_tools TOOL…: prints "g++ 16 (found: 12), CMake 4.4".
+list_tools() {  # list_tools TOOL…: prints "g++ 16 (installed: 12), CMake 4.4".
   local tool title least folder download_mb disk_mb version found list=''
-  translate found found 'tiene la versión'
+  translate found installed 'versión instalada'
   for tool; do
     describe_tool "$tool"
     version=$(version_of "$tool")
-    list+=${list:+, }"$title $least${version:+ ($found $version)}"
+    list+=${list:+, }"$title $least${version:+ ($found: $version)}"
   done
   echo "$list"
 }
 
 # explain_missing_tools TOOL…: prints the shortest way to the tools, for a system without a package manager for conda-forge.
 explain_missing_tools() {
-  local list install='"$SHELL" <(curl -L micro.mamba.pm/install.sh)'
+  local list
   list=$(list_tools "$@")
-  tell "these tools are missing or too old: $list. Install micromamba, and repeat your command in a new terminal. ./netsplit then fetches them, without root (docs/install.md):" \
-    "estas herramientas faltan o son demasiado antiguas: $list. Instale micromamba y repita el comando en otro terminal. ./netsplit las descargará sin necesidad de root (docs/install.md):" \
-    "$install"
+  tell "these tools are missing or too old: $list. With micromamba, ./netsplit fetches them without root (docs/install.md). Install it with this line, and repeat your command in a new terminal:" \
+    "faltan estas herramientas, o son demasiado antiguas: $list. Con micromamba, ./netsplit las descarga sin necesidad de root (docs/install.md). Instálelo con esta línea y repita el comando en un terminal nuevo:"
+  echo '  "$SHELL" <(curl -L micro.mamba.pm/install.sh)' >&2
 }
 
 refuse_to_install() {  # refuse_to_install LIST
   refuse "missing: $1 (NETSPLIT_NO_APT is set: nothing was installed)" \
-    "falta: $1 (NETSPLIT_NO_APT está definida: no se ha instalado nada)"
+    "hay que instalar: $1 (NETSPLIT_NO_APT está definida: no se ha instalado nada)"
+}
+
+check_named_compiler() {  # Exits with 2 if the compiler in CXX does not start, or is an old g++.
+  local title least folder download_mb disk_mb banner version
+  banner=$(compiler --version 2>/dev/null </dev/null) ||
+    refuse "CXX is \"$CXX\", which does not start. Install that compiler, or unset CXX." \
+      "CXX vale \"$CXX\", que no se puede ejecutar. Instale ese compilador o borre la variable CXX."
+  describe_tool g++
+  version=$(first_version compiler -dumpversion)
+  [[ $banner == *clang* ]] || ! is_older "$version" "$least" ||
+    refuse "CXX is \"$CXX\", which is g++ $version. netsplit needs g++ $least. Unset CXX, and ./netsplit finds or fetches it." \
+      "CXX vale \"$CXX\", que es g++ $version. netsplit necesita g++ $least. Borre la variable CXX para que ./netsplit lo busque o lo descargue."
 }
 
 need_tools() {  # need_tools TOOL…: fetches those that are missing or too old, or says how to get them and exits with 2.
-  local tool manager missing=()
+  local tool title least folder download_mb disk_mb manager missing=()
+  [[ ! ${CXX:-} || " $* " != *' g++ '* ]] || check_named_compiler
   for tool; do has_tool "$tool" || missing+=("$tool"); done
   ((${#missing[@]})) || return 0
   if [[ $conda_prefix && " ${missing[*]} " == *' g++ '* ]]; then
@@ -89,11 +113,12 @@ need_tools() {  # need_tools TOOL…: fetches those that are missing or too old,
   fi
   [[ ${NETSPLIT_NO_APT:-0} == 0 ]] || refuse_to_install "$(list_tools "${missing[@]}")"
   manager=$(package_manager) || { explain_missing_tools "${missing[@]}"; exit 2; }
-  for tool in "${missing[@]}"; do (fetch_tool "$tool" "$manager") || exit; done
+  fetch_tools "$manager" "${missing[@]}" || exit
   use_fetched_tools
   for tool in "${missing[@]}"; do
-    has_tool "$tool" || refuse "the fetched $tool does not start. To fetch it again, delete its folder in" \
-      "el $tool descargado no arranca. Para descargarlo de nuevo, borre su carpeta en" "$tools_home"
+    describe_tool "$tool"
+    has_tool "$tool" || refuse "the fetched $title does not start. To fetch it again, delete" \
+      "el $title descargado no arranca. Para descargarlo de nuevo, borre" "$folder"
   done
 }
 

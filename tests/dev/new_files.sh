@@ -42,5 +42,5 @@ unlinted_files() {  # Prints the new C++ files that have changed since that comm
 has_uncommitted_cpp() { [[ $(git -C "$here" status --porcelain --untracked-files=all -- '*.[ch]pp') ]]; }
 
 record_as_linted() {
-  git -C "$here" rev-parse HEAD >"$here/$linted_file" && say "commit $linted_file, which now names the present commit"
+  git -C "$here" rev-parse HEAD >"$here/$linted_file" && say "recorded the present commit in $linted_file. Commit that file."
 }

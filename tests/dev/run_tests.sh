@@ -162,11 +162,12 @@ first_seed() {
 
 # print_repeat CLOSING: prints the command that repeats the failed tests of ctest's summary.
 print_repeat() {
-  local failed seed=''
+  local failed seed='' all=''
   failed=$(sed -n '/^The following tests FAILED/,$s/^\s*[0-9]* - \([^ ]*\) (.*/\1/p' "$1")
   [[ $failed ]] || return 0
   [[ $(column_of 2 "$failed") != *sweeps* ]] || seed="NETSPLIT_SEED=$NETSPLIT_SEED "
-  tell 'to repeat the failed tests:' 'para repetir las pruebas fallidas:' "$seed$0 $command --all -R '^(${failed//$'\n'/|})\$'"
+  ! column_of 2 "$failed" | grep -qvxE 'quick|slow' || all=' --all'
+  tell 'to repeat the failed tests:' 'para repetir las pruebas fallidas:' "$seed$0 $command$all -R '^(${failed//$'\n'/|})\$'"
 }
 
 # run_label LABEL [TIER…]: runs the tests with that label. It records the result for each TIER, unless ctest has further arguments.
@@ -244,6 +245,8 @@ run_tests() {  # run_tests test|asan WORD…
   local test_preset=${1/test/release} test_dir name folder label=''
   test_dir=$builds/$test_preset
   read_test_arguments "${@:2}"
+  [[ ${NETSPLIT_SEED:-1} =~ ^[1-9][0-9]{0,8}$ ]] || refuse "NETSPLIT_SEED is \"$NETSPLIT_SEED\". Set it to a positive number, such as 7." \
+    "NETSPLIT_SEED vale \"$NETSPLIT_SEED\". Indique un número positivo, por ejemplo 7."
   [[ $mode != acceptance ]] || to_test=("${to_accept[@]}")
   [[ $mode != all && $mode != status ]] || for name in "${names[@]}"; do
     [[ " acceptance quick slow ${groups[*]} " == *" $name "* ]] ||

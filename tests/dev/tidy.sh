@@ -6,9 +6,11 @@
 case ${arguments[*]} in
   --new) ;;
   '--new --write' | '--write --new')
-    ! has_uncommitted_cpp || die '--write records a commit, so commit your changes to C++ files first.'
+    ! has_uncommitted_cpp || refuse '--write records a commit, so commit your changes to C++ files first.' \
+      '--write anota un commit, así que haga antes un commit con sus cambios en los archivos de C++.'
     arguments=(--new --write) ;;
-  -* | *' -'*) die 'tidy takes files, --new, or --new --write.' ;;
+  -* | *' -'*) refuse 'tidy takes files, --new, or --new --write.' 'tidy admite archivos, --new o --new --write.' ;;
+  *) for file in "${arguments[@]}"; do [[ -f $file ]] || refuse 'there is no file' 'no existe el archivo' "$file"; done ;;
 esac
 need "${to_build_window[@]}" catch2 python3 "${to_lint[@]}"
 code=0

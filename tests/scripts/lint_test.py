@@ -13,7 +13,7 @@ SOURCES = Path(__file__).resolve().parents[2]
 LAUNCHER = """here=$PWD builds=$PWD/build jobs=1 arguments=("$@")
 . sim/launcher/tools.sh
 say() { echo "$*" >&2; }
-die() { say "$@"; exit 2; }
+refuse() { say "$1"; exit 2; }
 need() { :; }; build() { :; }; count_jobs() { :; }; with_large_pages() { "$@"; }
 . tests/dev/tidy.sh
 """

@@ -188,7 +188,7 @@ touch netsplit_engine.waits
 env --default-signal=INT setsid ./netsplit page x.json -o page.html >out 2>err &
 await called_once 'netsplit_engine$'
 [[ $(<page.html) == 'page --recorded x.json -o page.html' ]] || fail "the page is: $(<page.html)"
-holds "$(<err)" '8 to 15 min'
+holds "$(<err)" '10 to 20 min'
 holds "$(<err)" 'compiling the command page for the first time'
 kill -INT -- "-$!"
 wait "$!" && fail 'an interrupted command ended well'
