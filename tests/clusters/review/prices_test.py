@@ -94,9 +94,9 @@ def repeated(folder, table, side, harms_of):
     for entry in table:
         cell = entry[side]
         batches[tuple(cell["set"]), cell["runs"] // len(entry["scenarios"])] += entry["scenarios"]
-    for (sets, runs), scenarios in batches.items():
+    for (sets, count), scenarios in batches.items():
         flags = [word for one in sets for word in ("--set", one)]
-        call(folder, "batch", *scenarios, *flags, "--plan", "plan.json", "--seeds", f"1..{runs}", "-o", "runs.sqlite", "--force")
+        call(folder, "batch", *scenarios, *flags, "--plan", "plan.json", "--seeds", f"1..{count}", "-o", "runs.sqlite", "--force")
         with closing(sqlite3.connect(Path(folder, "runs.sqlite"))) as results:
             results.row_factory = sqlite3.Row
             query = "SELECT runs.*, s.path FROM runs JOIN configuration c ON c.id = configuration JOIN scenario s ON s.id = c.scenario"
