@@ -21,7 +21,7 @@ package_named() {  # package_named WORD: prints the name that `need` has for a t
 
 describe_tool() {  # describe_tool TOOL: sets title, least (a version), folder, and the approximate download_mb and disk_mb.
   case $1 in
-    g++) title=g++ least=16 download_mb=200 disk_mb=900 ;;
+    g++) title=g++ least=16 download_mb=200 disk_mb=1000 ;;
     cmake) title=CMake least=4.4 download_mb=60 disk_mb=250 ;;
     nodejs) title=Node.js least=26 download_mb=50 disk_mb=250 ;;
     emscripten) title=emscripten least=4 download_mb=480 disk_mb=2100 ;;
