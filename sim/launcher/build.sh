@@ -16,13 +16,14 @@ failed() {  # failed LOG WHAT: the errors or else the end of the log, and the re
 
 # first_options PRESET: prints the options for CMake that a new build folder gets, one in each line.
 first_options() {
-  local gcc
+  local runtime
   case $1 in
     web) engine_options ;;
     asan | fuzz | clang-debug)
-      gcc=$(gcc_folder)
-      printf '%s\n' "-DCMAKE_CXX_FLAGS=\"--gcc-install-dir=$gcc\"" \
-        "-DCMAKE_EXE_LINKER_FLAGS=\"-Wl,-rpath,$(dirname -- "$(readlink -f -- "$(g++ -print-file-name=libstdc++.so)")")\"" ;;
+      runtime=$(readlink -f -- "$(g++ -print-file-name=libstdc++.so)")
+      # clang then takes the linker of that g++. conda-forge's does not know the system's folder of libraries.
+      printf '%s\n' "-DCMAKE_CXX_FLAGS=\"--gcc-install-dir=$(gcc_folder)\"" \
+        "-DCMAKE_EXE_LINKER_FLAGS=\"-Wl,-rpath,${runtime%/*}\" -Wl,-rpath-link,/usr/lib/$HOSTTYPE-linux-gnu" ;;
   esac
 }
 
