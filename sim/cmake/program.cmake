@@ -161,7 +161,7 @@ function(netsplit_program name)
     # An edit does not wait for them: ctest builds them when it is asked.
     add_executable(${name}-tests EXCLUDE_FROM_ALL ${own_TESTS} $<TARGET_OBJECTS:${name}_own>)
     target_link_libraries(${name}-tests PRIVATE ${name}_own)
-    set_target_properties(${name}-tests PROPERTIES NETSPLIT_HOME ON)
+    set_target_properties(${name}-tests PROPERTIES NETSPLIT_HOME ON CXX_SCAN_FOR_MODULES OFF)
     if(TARGET Catch2::Catch2WithMain)
       target_link_libraries(${name}-tests PRIVATE Catch2::Catch2WithMain)
     else()

@@ -27,12 +27,21 @@ first_options() {
   esac
 }
 
-# is_foreign PRESET: succeeds if the folder was configured for a checkout at another place, or for another emscripten.
+# is_foreign PRESET: succeeds if the folder was configured for a checkout at another place, or with tools that cannot continue.
 is_foreign() {
-  local dir=$builds/$1
+  local dir=$builds/$1 name value title least folder download_mb disk_mb
+  local -A cached=()
   [[ -f $dir/CMakeCache.txt ]] || return
-  ! grep -qxF "CMAKE_HOME_DIRECTORY:INTERNAL=$here" "$dir/CMakeCache.txt" ||
-    [[ $1 == web && $(cat -- "$dir/.emscripten" 2>/dev/null) != "$(readlink -f -- "$(command -v em++)")" ]]
+  while IFS='=' read -r name value; do cached[${name%:*}]=$value; done < <(
+    grep -E '^CMAKE_(HOME_DIRECTORY|COMMAND|CXX_COMPILER|CACHE_M..OR_VERSION):' "$dir/CMakeCache.txt")
+  [[ ${cached[CMAKE_HOME_DIRECTORY]-} == "$here" ]] || return 0
+  for name in CMAKE_COMMAND CMAKE_CXX_COMPILER; do
+    [[ ${cached[$name]-} != /* || -x ${cached[$name]} ]] || return 0
+  done
+  describe_tool cmake
+  value=${cached[CMAKE_CACHE_MAJOR_VERSION]-}.${cached[CMAKE_CACHE_MINOR_VERSION]-}
+  [[ $value == . ]] || ! is_older "$value" "$least" || return 0
+  [[ $1 == web && $(cat -- "$dir/.emscripten" 2>/dev/null) != "$(readlink -f -- "$(command -v em++)")" ]]
 }
 
 configure() {  # configure PRESET [-DNAME=VALUE…]: runs CMake in a new build folder, or to change an option.

@@ -38,8 +38,8 @@ fetch_tool() {  # fetch_tool TOOL: a failure exits with 2.
   local title least folder download_mb disk_mb log
   describe_tool "$1"
   [[ ! -d $folder/bin ]] || return 0
-  tell "needed: $(list_tools "$1"). Fetching it from conda-forge with ${manager##*/}: about $download_mb MB to download, and $disk_mb MB in" \
-    "hace falta $(list_tools "$1"). Se descargará de conda-forge con ${manager##*/}: unos $download_mb MB, que ocuparán $disk_mb MB en" "$folder"
+  tell "this command needs $(list_tools "$1"). Fetching it from conda-forge with ${manager##*/}: about $download_mb MB to download, and $disk_mb MB in" \
+    "este comando necesita $(list_tools "$1"). Se descargará de conda-forge con ${manager##*/}: unos $download_mb MB, que ocuparán $disk_mb MB en" "$folder"
   log=$folder.log
   {
     rm -rf -- "$folder" && mkdir -p -- "$folder/unfinished" && case $1 in
@@ -50,8 +50,8 @@ fetch_tool() {  # fetch_tool TOOL: a failure exits with 2.
     esac && mv -- "$folder/unfinished" "$folder/bin"
   } >"$log" 2>&1 </dev/null 8>&- || {
     tail -n 20 -- "$log" >&2
-    refuse "${manager##*/} could not fetch $title. The next call tries again. The whole log is in" \
-      "${manager##*/} no ha podido descargar $title. La próxima vez se intentará de nuevo. El registro completo está en" "$log"
+    refuse "${manager##*/} could not fetch $title. Check your connection or proxy, and repeat your command. The whole log is in" \
+      "${manager##*/} no ha podido descargar $title. Compruebe la conexión o el proxy y repita el comando. El registro completo está en" "$log"
   }
   rm -f -- "$log"
 }

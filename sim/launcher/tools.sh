@@ -80,8 +80,8 @@ list_tools() {  # list_tools TOOL…: prints "g++ 16 (installed: 12), CMake 4.4"
 explain_missing_tools() {
   local list
   list=$(list_tools "$@")
-  tell "these tools are missing or too old: $list. With micromamba, ./netsplit fetches them without root (docs/install.md). Install it with this line, and repeat your command in a new terminal:" \
-    "faltan estas herramientas, o son demasiado antiguas: $list. Con micromamba, ./netsplit las descarga sin necesidad de root (docs/install.md). Instálelo con esta línea y repita el comando en un terminal nuevo:"
+  tell "this command needs $list. With micromamba, ./netsplit fetches its tools without root (docs/install.md). Install micromamba, and repeat your command in a new terminal:" \
+    "este comando necesita $list. Con micromamba, ./netsplit descarga sus herramientas sin necesidad de root (docs/install.md). Instale micromamba y repita el comando en un terminal nuevo:"
   echo '  "$SHELL" <(curl -L micro.mamba.pm/install.sh)' >&2
 }
 
@@ -98,8 +98,8 @@ check_named_compiler() {  # Exits with 2 if the compiler in CXX does not start, 
   describe_tool g++
   version=$(first_version compiler -dumpversion)
   [[ $banner == *clang* ]] || ! is_older "$version" "$least" ||
-    refuse "CXX is \"$CXX\", which is g++ $version. netsplit needs g++ $least. Unset CXX, and ./netsplit finds or fetches it." \
-      "CXX vale \"$CXX\", que es g++ $version. netsplit necesita g++ $least. Borre la variable CXX para que ./netsplit lo busque o lo descargue."
+    refuse "CXX is \"$CXX\", which is g++ $version. Unset CXX, and ./netsplit finds or fetches g++ $least." \
+      "CXX vale \"$CXX\", que es g++ $version. Borre la variable CXX para que ./netsplit busque o descargue g++ $least."
 }
 
 need_tools() {  # need_tools TOOL…: fetches those that are missing or too old, or says how to get them and exits with 2.

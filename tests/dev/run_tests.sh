@@ -257,6 +257,7 @@ run_tests() {  # run_tests test|asan WORD…
     print_records "${names[@]}"
     return
   fi
+  need_tools g++ cmake
   [[ $only_lists ]] || announce_tests
   need "${to_test[@]}"
   build "$test_preset" build.ninja  # Finds new tests.

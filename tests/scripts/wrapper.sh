@@ -217,6 +217,16 @@ mv bin/em++ em++ && ln -s ../em++ bin/em++
 netsplit build web netsplit_engine
 [[ ! -e build/web/object.o ]] || fail 'the objects of two emscriptens share a folder'
 
+echo '— a build starts again if its CMake is too old, or if a tool is gone'
+for lines in 'CMAKE_CACHE_MAJOR_VERSION:INTERNAL=3 CMAKE_CACHE_MINOR_VERSION:INTERNAL=25' CMAKE_{COMMAND,CXX_COMPILER}:FILEPATH=/gone/tool; do
+  touch build/release/object.o
+  netsplit build release netsplit_page
+  [[ -e build/release/object.o ]] || fail 'the same tools started the build again'
+  tr ' ' '\n' <<<"$lines" >>build/release/CMakeCache.txt
+  netsplit build release netsplit_page
+  [[ ! -e build/release/object.o ]] || fail "the build continued with $lines"
+done
+
 echo "— flags may precede the wrapper's own commands"
 before=$(calls '--target netsplit$')
 [[ $(netsplit --lang=es page x.json -o -) == 'netsplit_page page --lang=es x.json -o -' ]] || fail 'page lost a flag'
