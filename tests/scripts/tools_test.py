@@ -107,9 +107,14 @@ class Tools(System):
         self.assertEqual(self.fetched(), [])
 
     def test_without_a_package_manager_one_message_names_all_tools_and_the_way(self):
-        for command, tools in ("run x", r"CMake 4.4 \(installed: 3.25.1\)"), ("page --app -o site", r"emscripten 4 \(installed: 3.1.6\)"):
+        for command, tools in ("run x", r"CMake 4.4 \(installed: 3.25.1\)"), (
+            "page --app -o site",
+            r"emscripten 4 \(installed: 3.1.6\)",
+        ):
             self.assertEqual(self.call(f"./netsplit {command}"), 2)
-            self.assertRegex(self.message, rf"^netsplit: [^\n]*g\+\+ 16 \(installed: 12\), .*{tools}\. With micromamba.*\n.*install.sh\)\n$")
+            self.assertRegex(
+                self.message, rf"^netsplit: [^\n]*g\+\+ 16 \(installed: 12\), .*{tools}\. With micromamba.*\n.*install.sh\)\n$"
+            )
         self.assertFalse((self.home / "installed").exists() or (self.home / "jobs").exists())
 
     def test_a_failed_fetch_is_not_used_and_is_repeated(self):
