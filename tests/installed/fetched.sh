@@ -25,4 +25,6 @@ cmake -S . -B build -G Ninja -DCMAKE_EXPORT_COMPILE_COMMANDS=ON
 own=$(grep '"command".*/my_raft.cpp' build/compile_commands.json)
 [[ $own == *-ffp-contract=off* && $own != *-Wconversion* ]] || { echo "flags that are passed on: $own"; exit 1; }
 ninja -C build -t inputs mine | grep >/dev/null libnetsplit_main.a
-ninja -C build CMakeFiles/mine_own.dir/protocols/my_raft/my_raft.cpp.o
+# As a target, the object would wait for the whole library.
+cd build
+ninja -t commands -s CMakeFiles/mine_own.dir/protocols/my_raft/my_raft.cpp.o | sh -ex
