@@ -206,7 +206,7 @@ declare_test(stored_help.window slow FOLDER scripts BUILDS netsplit netsplit_pag
 declare_test(reference_pages quick FOLDER scripts BUILDS netsplit
              COMMAND Python3::Interpreter "${tests}/dev/reference_pages.py" ${program})
 # The scripts that select and run tests, and those that must fail CI.
-declare_test(scripts.runner quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/runner_test.py"
+declare_test(scripts.runner sweeps FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/runner_test.py"
              PROPERTIES COST 50)
 declare_test(scripts.systems quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/systems_test.py")
 declare_test(scripts.transcript quick FOLDER scripts COMMAND Python3::Interpreter "${tests}/scripts/transcript_test.py")

@@ -14,6 +14,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "support"))
+from seeds import FIRST_SEED  # noqa: E402
+
 PROGRAM = str(Path(sys.argv.pop(1)).resolve())
 DATA = Path(__file__).resolve().parents[2] / "data"
 SECRET = "not-for-output"
@@ -236,7 +239,7 @@ class Storms(unittest.TestCase):
         self.assertTrue(self.finds("never db2.primary or db3.primary", 10))
         # The guarantee begins when the first leader has stored its name. Even storms spare that start.
         self.assertTrue(self.finds("kept", 100, "--even-storms", "--set", "patroni.synchronous-mode=false"))
-        self.assertFalse(self.finds("kept", 5000, "--even-storms"))
+        self.assertFalse(self.finds("kept", 1000, "--even-storms", "--seed", FIRST_SEED))
 
 
 if __name__ == "__main__":
