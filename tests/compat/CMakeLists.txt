@@ -51,6 +51,7 @@ set(check_samples FOLDER compat ACCEPTANCE stored BUILDS netsplit COMMAND "${CMA
 declare_test(compat-samples slow ${check_samples} "${samples}/check.sh" --all)
 declare_test(compat-samples-0.3.0 slow ${check_samples} "${CMAKE_CURRENT_SOURCE_DIR}/b9dd29e9/check.sh" --all)
 declare_test(compat-samples-0.4.0 slow ${check_samples} "${CMAKE_CURRENT_SOURCE_DIR}/9273ea93/check.sh")
+declare_test(compat-samples-0.5.0 slow ${check_samples} "${CMAKE_CURRENT_SOURCE_DIR}/cf15fda3/check.sh")
 # With --all, it also runs Java, which an acceptance test may not need.
 declare_test(compat-samples-0.4.0.all slow FOLDER compat BUILDS netsplit NEEDS default-jdk-headless
              COMMAND "${CMAKE_COMMAND}" -E chdir $<TARGET_FILE_DIR:netsplit> bash "${CMAKE_CURRENT_SOURCE_DIR}/9273ea93/check.sh" --all)
