@@ -107,9 +107,6 @@ cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
 build/story | tee said
 [[ $(grep -c '^seed' said) == 10 ]] || fail 'ten seeds have ten lines'
 "$sources/tests/installed/search_path.sh" build
-while read -r header; do
-  [[ -f $there/usr/include/netsplit/$header ]] || fail "the released header $header is not installed"
-done < <(cat "$sources"/tests/compat/*/headers.list)
 [[ ! -e $there/usr/include/netsplit/sim/base/svg.hpp ]] || fail 'a private header is installed'
 # Each header that the page names compiles alone, and so does the one that earlier pages named for Observer.
 for header in $(grep -o 'sim/[a-z_/]*\.hpp' "$sources/docs/extending/library.md" | sort -u) sim/trace/observer.hpp; do

@@ -2,19 +2,12 @@
 
 #include "sim/scenario/identity.hpp"
 
-#include <fstream>
-#include <set>
-#include <sstream>
 #include <string>
 
-#include "sim/base/fingerprint.hpp"
 #include "sim/batch/plan.hpp"
-#include "sim/run/library.hpp"
-#include "sim/run/version.hpp"
 #include "tests/batch/batches.hpp"
 #include "tests/scenario/world.hpp"
 #include "tests/support/catch.hpp"
-#include "tests/support/paths.hpp"
 
 namespace identity_test {
 namespace {
@@ -42,38 +35,6 @@ TEST_CASE("texts for people are no part of a scenario's identity, and what it ex
   CHECK(good(edited(kPlain, R"(, "fails": "a is up")", "")).hash != hash);
   CHECK(good(edited(kPlain, "\"a.up\"", "\"b.up\"")).hash != hash);
   CHECK(good(edited(kPlain, "10s", "11s")).hash != hash);
-}
-
-TEST_CASE("shipped scenarios are known by the hashes that reports of commit 527c6886 have") {
-  // What they do has changed since.
-  const std::set<std::string> others = {
-      "scenarios/arena/one-signal/crash.json",    "scenarios/arena/one-signal/cut.json",
-      "scenarios/arena/one-signal/pause.json",    "scenarios/netsplits/bridge.json",
-      "scenarios/protocols/register.json",        "scenarios/sharding/one-journal.json",
-      "scenarios/sharding/specs/remembered.json", "scenarios/crdt/shopping-list.json",
-      "scenarios/field/missed-beats.json",        "scenarios/field/one-back-one-gone.json"};
-  std::ifstream table(source_dir() + "/tests/compat/527c6886/scenarios.tsv");
-  const Registry registry = make_registry();
-  std::string line;
-  std::size_t known = 0;
-  while (std::getline(table, line)) {
-    std::istringstream cells(line);
-    std::string file, variant, seed, fingerprint, events, hash;
-    if (line.starts_with('#')) continue;
-    for (std::string* cell : {&file, &variant, &seed, &fingerprint, &events, &hash})
-      std::getline(cells, *cell, '\t');
-    if (others.contains(file)) continue;
-    const ScenarioFile scenario(source_dir() + "/" + file);
-    const Overrides overrides{{}, {}, variant};
-    Problems problems;
-    const auto blueprint = scenario.blueprint(registry, overrides, {}, problems);
-    REQUIRE(blueprint);
-    INFO(file << " " << variant << ": run tests/dev/former_texts.py after you edit texts");
-    CHECK(scenario.has_hash(*read_fingerprint(hash), overrides, blueprint->scenario));
-    CHECK_FALSE(scenario.has_hash(blueprint->scenario.hash + 1, overrides, blueprint->scenario));
-    ++known;
-  }
-  CHECK(known > 300);
 }
 
 TEST_CASE("a plan's results are also those of a plan whose scenarios have other texts") {

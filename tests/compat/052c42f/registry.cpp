@@ -7,7 +7,6 @@ namespace netsplit::protocols {
 ProtocolInfo heartbeat();
 ProtocolInfo membership();
 ProtocolInfo phi_accrual();
-ProtocolInfo dice();
 ProtocolInfo ferry();
 ProtocolInfo harbour_master();
 ProtocolInfo tide_log();
@@ -16,7 +15,6 @@ ProtocolInfo tide_log();
 namespace netsplit {
 Registry make_registry() {
   Registry registry;
-  registry.add(protocols::dice());
   registry.add(protocols::ferry());
   registry.add(protocols::harbour_master());
   registry.add(protocols::heartbeat());
