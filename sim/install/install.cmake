@@ -63,12 +63,11 @@ install(FILES "${pages}/_netsplit" DESTINATION "${shared}/zsh/vendor-completions
 install(TARGETS netsplit_lib netsplit_main netsplit_gui_model netsplit_page_main netsplit_flags EXPORT netsplit
         ARCHIVE DESTINATION "${CMAKE_INSTALL_LIBDIR}" COMPONENT dev)
 install(EXPORT netsplit NAMESPACE netsplit:: FILE netsplitTargets.cmake DESTINATION "${config_dir}" COMPONENT dev)
-get_directory_property(installed_headers DIRECTORY "${PROJECT_SOURCE_DIR}/sim" DEFINITION installed_headers)
+include("${CMAKE_CURRENT_LIST_DIR}/headers.cmake")
 foreach(header IN LISTS installed_headers)
   get_filename_component(folder "${header}" DIRECTORY)
   install(FILES "${PROJECT_SOURCE_DIR}/sim/${header}" DESTINATION "${headers}/sim/${folder}" COMPONENT dev)
 endforeach()
-install(DIRECTORY "${PROJECT_BINARY_DIR}/moved/sim" DESTINATION "${headers}" COMPONENT dev)
 install(FILES "${PROJECT_SOURCE_DIR}/tests/support/handler_bench.hpp" "${PROJECT_SOURCE_DIR}/tests/support/catch.hpp"
               "${PROJECT_SOURCE_DIR}/tests/support/main.cpp" DESTINATION "${headers}/tests/support" COMPONENT dev)
 

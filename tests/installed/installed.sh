@@ -107,9 +107,10 @@ cmake --build build >"$there/log" || { cat "$there/log"; exit 1; }
 build/story | tee said
 [[ $(grep -c '^seed' said) == 10 ]] || fail 'ten seeds have ten lines'
 "$sources/tests/installed/search_path.sh" build
-[[ ! -e $there/usr/include/netsplit/sim/base/svg.hpp ]] || fail 'a private header is installed'
-# Each header that the page names compiles alone, and so does the one that earlier pages named for Observer.
-for header in $(grep -o 'sim/[a-z_/]*\.hpp' "$sources/docs/extending/library.md" | sort -u) sim/trace/observer.hpp; do
+[[ ! -e $there/usr/include/netsplit/sim/batch/plan.hpp ]] || fail 'a private header is installed'
+# Each header that the manual names compiles alone.
+for header in $(grep -oh 'sim/[a-z_/]*\.hpp' "$sources"/docs/extending/*.md | sort -u); do
+  [[ -f $sources/$header ]] || continue  # an example of the reader's own
   printf '#include "%s"\n' "$header" >header.cpp
   ${CXX:-c++} -std=c++23 -fsyntax-only -I"$there/usr/include/netsplit" -I"$there/usr/include" header.cpp || fail "$header does not compile"
 done

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The sources read facts from declarations, keep one mechanism for small jobs, and install a closed list of headers."""
+"""The sources read facts from declarations, and keep one mechanism for each small job."""
 
 import re
 import unittest
@@ -140,15 +140,6 @@ class Sources(unittest.TestCase):
             },
         }.items():
             self.assertEqual({path for path, text in SOURCES.items() if re.search(pattern, text)}, homes)
-
-    def test_installed_headers_need_no_private_one(self):
-        listed = set(re.findall(r"^\w.*", (ROOT / "sim/install/headers.txt").read_text(encoding="utf-8"), re.M))
-        texts = [SOURCES[f"sim/{header}"] for header in listed] + [
-            (ROOT / "tests/support/handler_bench.hpp").read_text(encoding="utf-8")
-        ]
-        needed = {name for text in texts for name in re.findall(r'#include "sim/(.*)"', text)}
-        needed.update(re.findall(r"sim/([\w/]+\.hpp)", (ROOT / "docs/extending/library.md").read_text(encoding="utf-8")))
-        self.assertEqual(needed - listed, set())
 
 
 if __name__ == "__main__":

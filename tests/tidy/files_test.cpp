@@ -26,7 +26,6 @@ const std::map<std::string, std::string> kOneJob = {
     {"gui/window/main_window/main_window.cpp", "assembles the main window"},
     {"sim/base/node_selection.cpp", "parses a set of nodes"},
     {"sim/check/expectations.cpp", "plans what the judge follows"},
-    {"sim/install/headers.txt", "lists the installed headers"},
     {"sim/node/fields.hpp", "declares the fields of a struct"},
     {"sim/scenario/language.cpp", "lists the keys of a scenario"}};
 
