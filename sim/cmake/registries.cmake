@@ -32,8 +32,7 @@ namespace netsplit::protocols {
 namespace netsplit {
 Registry make_registry() {
   Registry registry;
-@additions@  registry.add_loaded();
-  return registry;
+@additions@  return registry;
 }
 }  // namespace netsplit
 ]])
@@ -72,7 +71,7 @@ function(write_strategies file)
 #include "sim/protocols/split_brain/any_strategy.hpp"
 @includes@
 namespace netsplit {
-std::vector<AnyStrategy> make_strategies() { return with_loaded_strategies({@strategies@}); }
+std::vector<AnyStrategy> make_strategies() { return {@strategies@}; }
 }  // namespace netsplit
 ]])
 endfunction()

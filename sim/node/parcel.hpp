@@ -110,13 +110,6 @@ class Parcel {
 /// "data(post)", and in Spanish "datos (nota)": what carries something, and what it carries, if anything.
 UserText with_content(const UserText& name, const UserText& content);
 
-template <class M>
-[[deprecated(
-    "netsplit: define wire_bytes() in this message. The size of a container differs between platforms")]]
-constexpr std::uint32_t size_with_container() {
-  return static_cast<std::uint32_t>(sizeof(M));
-}
-
 /// Bytes that a message takes on the wire: its wire_bytes() if it has one; else the size of the struct, with
 /// what is in a parcel in the parcel's place.
 template <class M>
@@ -124,8 +117,11 @@ std::uint32_t wire_bytes(const M& message) {
   if constexpr (requires { message.wire_bytes(); }) return static_cast<std::uint32_t>(message.wire_bytes());
   else if constexpr (CarriesParcel<M>)
     return static_cast<std::uint32_t>(sizeof(M) - sizeof(Parcel)) + message.parcel.bytes();
-  else if constexpr (!std::is_trivially_destructible_v<M>) return size_with_container<M>();
-  else return std::is_empty_v<M> ? 1U : static_cast<std::uint32_t>(sizeof(M));
+  else {
+    static_assert(std::is_trivially_destructible_v<M>,
+                  "netsplit: define wire_bytes() in this message. The size of a container differs between platforms");
+    return std::is_empty_v<M> ? 1U : static_cast<std::uint32_t>(sizeof(M));
+  }
 }
 
 }  // namespace netsplit

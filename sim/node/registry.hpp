@@ -253,8 +253,6 @@ class Registry {
   /// Each program's protocol replaces the protocol of its name.
   void add_programs(const LoadedPrograms& programs);
   const LoadedPrograms& programs() const { return programs_; }
-  /// Adds the list of sim/node/loaded_programs.hpp.
-  void add_loaded();
   /// There is a protocol of this name, and this program does not have it.
   void leave_out(std::string name);
   /// Null if there is none of that name. Throws ProtocolLeftOut.

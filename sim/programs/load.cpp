@@ -9,7 +9,6 @@
 #include <utility>
 
 #include "sim/base/shell_word.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/programs/protocol.hpp"
 #include "sim/programs/strategy.hpp"
 #include "sim/scenario/shipped.hpp"
@@ -106,20 +105,6 @@ LoadedPrograms start_programs(const std::vector<std::string>& commands, const Lo
     if (program.strategy) program.resolver = std::make_shared<const ProtocolInfo>(resolver_with(all));
   return all;
 }
-
-void load_programs(const std::vector<std::string>& commands, const LoadOptions& options) {
-  // The former programs must not count as shipped ones.
-  const LoadedPrograms before = loaded_programs();
-  set_loaded_programs({});
-  try {
-    set_loaded_programs(start_programs(commands, options));
-  } catch (...) {
-    set_loaded_programs(before);
-    throw;
-  }
-}
-
-std::vector<UserText> unused_programs() { return unused_programs(loaded_programs()); }
 
 std::vector<UserText> unused_programs(const LoadedPrograms& programs) {
   std::vector<UserText> warnings;

@@ -62,11 +62,6 @@ struct CheckCrashed : CheckFailed {
 /// Why a rule of a check last failed in a run. Empty if it never has, or if there is no such rule.
 UserText objection_of_check(const Stacks& stacks, const std::string& rule);
 
-/// start_programs() and unused_programs(), for the process-wide list of sim/node/loaded_programs.hpp. An
-/// error changes nothing.
-void load_programs(const std::vector<std::string>& commands, const LoadOptions& options);
-std::vector<UserText> unused_programs();
-
 /// Returns the folder with modules/, templates/, exercises/ and labs/. Empty if netsplit's files are not
 /// found.
 std::string programs_folder();

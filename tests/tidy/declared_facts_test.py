@@ -135,9 +135,6 @@ class Sources(unittest.TestCase):
         for pattern, homes in {
             r"from_chars|std::sto[dil]": {"sim/base/parse_number.hpp", "gui/web/engine/decimal.cpp"},
             r"<svg xmlns|<text ": {"sim/base/svg.cpp"},
-            r"\b(set_loaded|load)_programs\(": {
-                f"sim/{stem}.{kind}pp" for stem in ("node/loaded_programs", "programs/load") for kind in "ch"
-            },
         }.items():
             self.assertEqual({path for path, text in SOURCES.items() if re.search(pattern, text)}, homes)
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/node/loaded_programs.hpp"
 #include "sim/protocols/split_brain/split_brain.hpp"
 
 namespace netsplit {
@@ -35,10 +34,6 @@ FieldValue chosen_strategy(const AnyStrategy& strategy, const std::vector<Choice
 }
 
 }  // namespace
-
-std::vector<AnyStrategy> with_loaded_strategies(std::vector<AnyStrategy> strategies) {
-  return with_strategies_of(loaded_programs(), std::move(strategies));
-}
 
 std::vector<AnyStrategy> strategies_with(const LoadedPrograms& programs) {
   return with_strategies_of(programs, make_strategies());

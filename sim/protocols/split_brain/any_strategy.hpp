@@ -112,7 +112,5 @@ std::vector<AnyStrategy> strategies_with(const LoadedPrograms& programs);
 std::vector<AnyStrategy> resolver_choices(const LoadedPrograms& programs);
 /// The protocol `split-brain` with these choices.
 ProtocolInfo resolver_with(const LoadedPrograms& programs);
-/// Appends the strategies of sim/node/loaded_programs.hpp.
-std::vector<AnyStrategy> with_loaded_strategies(std::vector<AnyStrategy> strategies);
 
 }  // namespace netsplit

@@ -10,7 +10,6 @@
 
 #include "gui/model/playback/run_comparison.hpp"
 #include "gui/model/slides/scene_slides.hpp"
-#include "sim/node/loaded_programs.hpp"
 #include "sim/programs/load.hpp"
 #include "sim/story/inspect.hpp"
 #include "tests/gui/model/scene/shown.hpp"
@@ -117,9 +116,8 @@ TEST_CASE("a time axis fits early stops") {
 
 TEST_CASE("a program declares cells and timers") {
   const std::string file = netsplit::tests::source_dir() + "/tests/data/scenes/diary.py";
-  netsplit::programs::load_programs({netsplit::programs::command_for(file)}, {});
-  Shown run(R"({"length": "10s", "nodes": {"n": {"names": "a, b", "stack": ["diary"]}}})");
-  netsplit::set_loaded_programs({});
+  const auto programs = netsplit::programs::start_programs({netsplit::programs::command_for(file)}, {});
+  Shown run(R"({"length": "10s", "nodes": {"n": {"names": "a, b", "stack": ["diary"]}}})", kWindow, programs);
   const auto cells = run.player.at(kStart + 4500ms).state_badges.at(0).lines.at(0).entries;
   REQUIRE(cells.size() == 2);
   CHECK(cells[0].look == netsplit::gui::BadgeItem::Look::settled);

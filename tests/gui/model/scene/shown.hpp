@@ -35,19 +35,21 @@ inline std::string scene_input(const std::string& name) {
 }
 
 /// `source` is the text of a scenario, or its path.
-inline std::shared_ptr<const netsplit::Blueprint> blueprint_from(const std::string& source) {
-  if (source.front() == '{') return netsplit::test::simulation_from(source).shared_blueprint();
-  const std::string path =
-      source.front() == '/' ? source : netsplit::tests::source_dir() + "/scenarios/" + source + ".json";
-  std::ifstream file(path);
+inline std::shared_ptr<const netsplit::Blueprint> blueprint_from(const std::string& source,
+                                                                 const netsplit::LoadedPrograms& programs = {}) {
+  const bool is_text = source.front() == '{';
+  std::string path = is_text ? "test.json" : source;
+  if (!is_text && source.front() != '/') path = netsplit::tests::source_dir() + "/scenarios/" + source + ".json";
   netsplit::Problems problems;
-  const auto json = read_json(std::string{std::istreambuf_iterator<char>(file), {}}, path, problems);
-  const auto scenario = read_scenario(json.value(), path, netsplit::make_registry(), {}, problems);
+  const auto json = is_text ? read_json(source, path, problems) : read_json_file(path, problems);
+  const auto scenario = read_scenario(json.value(), path, netsplit::registry_with(programs), {}, problems);
+  INFO(problems.to_text(netsplit::Language::english));
+  REQUIRE(scenario);
   return make_blueprint(scenario.value(), scenario->seed, {}, problems);
 }
 
 struct Shown {
-  explicit Shown(const std::string& source, const Room& room = kWindow) : player(blueprint_from(source)) {
+  explicit Shown(const std::string& source, const Room& room = kWindow, const netsplit::LoadedPrograms& programs = {}) : player(blueprint_from(source, programs)) {
     player.record();
     scene = Scene::of(player.recording(), room);
   }
