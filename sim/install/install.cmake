@@ -35,11 +35,6 @@ foreach(folder modules templates exercises labs gradescope)
           PATTERN __pycache__ EXCLUDE
           REGEX "(\\.sh|/run_autograder)$" PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE GROUP_READ GROUP_EXECUTE WORLD_READ WORLD_EXECUTE)
 endforeach()
-# The manuals up to 0.4.0 name these examples below tests/data.
-foreach(example members night conformance)
-  install(DIRECTORY "${PROJECT_SOURCE_DIR}/docs/examples/${example}" DESTINATION "${shared}/netsplit/tests/data" COMPONENT program)
-endforeach()
-install(FILES "${PROJECT_SOURCE_DIR}/sim/validate/papers.json" DESTINATION "${CMAKE_INSTALL_DOCDIR}/tests/data" COMPONENT program)
 # The changelog is compressed, and the link in the README follows it.
 set(readme "${PROJECT_SOURCE_DIR}/README.md")
 set(news "${PROJECT_SOURCE_DIR}/CHANGELOG.md")

@@ -11,8 +11,6 @@ import tempfile
 from pathlib import Path
 
 SOURCES = Path(__file__).resolve().parents[2]
-# The manuals up to 0.4.0 name examples in these folders. The files are now in docs/examples, and links lead to them.
-FORMER_EXAMPLES = [f"tests/data/{name}" for name in "class conformance databases goals members night wrong-models".split()]
 OLDEST_GLIBC = (2, 28)
 # The libraries of glibc, which must come from the user's system.
 GLIBC = re.compile(r"ld-linux|lib(c|m|dl|pthread|rt|util|resolv)\.so")
@@ -79,7 +77,7 @@ def add_paths_of_manual(root: Path) -> None:
     """The manual's commands and links use the paths of a clone. They then work in the archive's folder too."""
     manual = root / "share/doc/netsplit"
     text = "".join(page.read_text(encoding="utf-8") for page in manual.rglob("*.md"))
-    for name in {*re.findall(r"tests/data/[\w-]+", text), *FORMER_EXAMPLES}:
+    for name in set(re.findall(r"tests/data/[\w-]+", text)):
         if (SOURCES / name).is_dir():
             for folder in (root / "share/netsplit", manual):
                 shutil.copytree(SOURCES / name, folder / name, dirs_exist_ok=True)

@@ -158,7 +158,7 @@ bool names_scenario(const std::string& word) {
 
 std::string example_path(const std::string& word) {
   const auto home = shipped_scenarios();
-  if (!home || is_there(word) || (!word.starts_with("tests/data/") && !word.starts_with("docs/examples/")))
+  if (!home || is_there(word) || !word.starts_with("docs/examples/"))
     return word;
   const fs::path shipped = fs::path(*home).parent_path() / word;
   return is_there(shipped) ? shipped.string() : word;

@@ -7,7 +7,7 @@ awk 'BEGIN {
   for (n = 0; n < 7500000; ++n)
     printf "2026-05-08T%02d:%02d:%02d.%03dZ INFO  [cart-pekko.actor.default-dispatcher-%d] Carts - saved cart %d of customer %d in %d ms, status=OK\n",
            n / 360000, n / 6000 % 60, n / 100 % 60, n % 1000, n % 17, n, n % 99991, n % 97 }' >"$log"
-cat "$(dirname -- "$0")/../data/night/cart-0.log" >>"$log"
+cat "$(dirname -- "$0")/../../docs/examples/night/cart-0.log" >>"$log"
 wc -c <"$log"
 for _ in 1 2 3; do
   /usr/bin/time -f 'grep:   %e s' grep -c UNREACHABLE "$log" | cat >/dev/null

@@ -84,11 +84,6 @@ folder_of() {
   local path=${1#"$here/"} known candidate
   known=$(cut -f 3 "$test_dir/tests.tsv" | sed '/^$/d' | sort -u)
   path=${path#./} && path=${path#tests/} && path=${path#sim/} && path=${path%/}
-  case ${path#gui/} in  # The folders of earlier releases.
-    replay) path=browser ;;
-    systems) path=docs ;;
-    page) path=gui ;;
-  esac
   while true; do
     for candidate in "$path" "gui/$path" "gui/web/$path"; do grep -xF -- "$candidate" <<<"$known" && return; done
     [[ $path == */* && (-e $here/tests/$path || -e $here/sim/$path || -e $here/$path) ]] || break

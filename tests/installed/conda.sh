@@ -66,7 +66,7 @@ archive() {
   local netsplit=(in_bare_system "$unpacked/netsplit")
   "${netsplit[@]}" run netsplits/two-halves | grep -F "'$unpacked/netsplit' why"
   "${netsplit[@]}" check "$unpacked/docs/tutorial.json"
-  "${netsplit[@]}" grade "$unpacked/tests/data/class/answers" --key "$unpacked/tests/data/class/key.json" -o marks
+  "${netsplit[@]}" grade "$unpacked/docs/examples/class/answers" --key "$unpacked/docs/examples/class/key.json" -o marks
   "${netsplit[@]}" new strategy mine | grep -e '--language python'
   "${netsplit[@]}" compare arena/3-2 --seeds 1..3
   echo 'pekko { actor.provider = cluster, cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider" }' \

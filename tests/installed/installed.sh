@@ -33,8 +33,8 @@ netsplit page arena/3-2 -o lesson.html 2>said || fail "no page: $(cat said)"
 grep -q '"fingerprint"' lesson.html || fail 'the page has no run'
 
 echo '— what help names'
-netsplit decide --all tests/data/members/a.json | grep >/dev/null keep-majority || fail 'decide finds no example of an answer'
-netsplit conform tests/data/conformance/shards.json
+netsplit decide --all docs/examples/members/a.json | grep >/dev/null keep-majority || fail 'decide finds no example of an answer'
+netsplit conform docs/examples/conformance/shards.json
 
 echo '— man page and completion'
 page=$there/usr/share/man/man1/netsplit.1.gz

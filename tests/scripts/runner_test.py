@@ -105,7 +105,6 @@ class RunnerTest(unittest.TestCase):
         self.expect("tests/story/ --lang es", ["story"])
         self.expect("story --slow", ["story.slow"])
         self.expect("-j 1 sim/net browser", ["net", "browser"])
-        self.expect("replay", ["browser"])
 
     def test_the_slow_tests_of_a_folder_include_its_sweeps_but_no_other_group(self):
         more = ("net.all sweeps FOLDER net", "story.all sweeps FOLDER story", "app web FOLDER gui/web/browser")

@@ -1,1 +1,0 @@
-dev/former_texts.py

@@ -1,1 +1,0 @@
-dev/reference_pages.py

@@ -1,1 +1,0 @@
-dev/stored_help.sh
