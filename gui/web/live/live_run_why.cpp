@@ -91,10 +91,6 @@ std::string LiveRun::why(const Json& question) {
   out.close(']').key("steps").open('[');
   for (const AnswerStep& step : answer.steps)
     write_answer_step(step, player_->recording(), run_page_->lesson, out);
-  // Pages of earlier versions may load this engine. They read two lists of sentences.
-  out.close(']').key("otherwise").open('[').close(']').key("because").open('[');
-  for (const ExplanationLine& line : answer.lines)
-    if (line.cells.empty()) out.text(joined(line.when, ": ", line.text));
   out.close(']');
   if (const Remedy* const remedy = builder::confirmed_remedy(answer))
     write_remedy(*remedy,

@@ -52,15 +52,12 @@ function draw(canvas, { nodes, ways, walls = [] }) {
   for (const node of nodes) drawSketchNode(pen, node, Math.max(3, side));
 }
 
-/// Pages of an earlier version have cards without titles and words.
-const titleOf = ({ title }, at) => (title ? title[at] : "");
-
 /**
  * @param {any} shown
  * @param {number} at the language
  */
 export function cardOf(shown, at) {
-  const { address, name, about, sketch } = shown, title = titleOf(shown, at);
+  const { address, name, about, sketch } = shown, title = shown.title[at];
   const card = document.createElement("a"), picture = document.createElement("canvas"), says = document.createElement("span");
   card.className = "card";
   card.href = address + (address.includes("#") ? "&" : "#") + "lang=" + (at ? "es" : "en");
