@@ -23,7 +23,6 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/explain/former_defaults.hpp"
 #include "sim/report/expectation_notes.hpp"
 #include "sim/report/idle_fault.hpp"
 #include "sim/report/report.hpp"
@@ -161,7 +160,7 @@ class Checker {
       const auto blueprint = only.blueprint(registry_, overrides, limits_, of_variant);
       if (!blueprint) complain(terminal_, of_variant);
       else give_advice(*blueprint, said);
-      add(variant.name, blueprint ? judge(blueprint, only, overrides) : unreadable(of_variant));
+      add(variant.name, blueprint ? judge(blueprint) : unreadable(of_variant));
       if (blueprint && signal_ == 0)
         rows_.back().difference =
             expected_difference(base->scenario, blueprint->scenario, terminal_.language);
@@ -183,8 +182,7 @@ class Checker {
   }
 
   /// In a process of its own: a protocol that crashes takes no other verdict with it.
-  Checked judge(const std::shared_ptr<const Blueprint>& blueprint, const ScenarioFile& file,
-                const Overrides& overrides) {
+  Checked judge(const std::shared_ptr<const Blueprint>& blueprint) {
     const Language language = terminal_.language;
     if (const std::size_t mistakes = strict_ ? check_model(*blueprint).count() : 0; mistakes != 0) {
       const std::string why = format(language, sentence::model_warnings, mistakes);
@@ -192,7 +190,7 @@ class Checker {
     }
     if (is_static_) return {true, exit_code::as_stated, ""};
     const Interrupts interrupts;
-    const auto done = apart([&] { return to_bytes(run(blueprint, file, overrides)); },
+    const auto done = apart([&] { return to_bytes(run(blueprint)); },
                             [] { return Interrupts::signal() == 0; });
     signal_ = Interrupts::signal();
     if (!done || signal_ != 0) return {};
@@ -204,16 +202,11 @@ class Checker {
     return checked_of(done->result);
   }
 
-  Checked run(const std::shared_ptr<const Blueprint>& blueprint, const ScenarioFile& file,
-              const Overrides& overrides) const {
+  Checked run(const std::shared_ptr<const Blueprint>& blueprint) const {
     try {
       Simulation simulation(with_answers(blueprint));
       run_to_end(simulation, terminal_);
-      Checked checked = verdict(simulation, *blueprint);
-      for (const FormerDefault& former :
-           former_defaults(simulation, blueprint->scenario.expectations.size(), file, overrides))
-        checked.notes += format(terminal_.language, netsplit::sentence::note, former.note) + "\n";
-      return checked;
+      return verdict(simulation, *blueprint);
     } catch (const RunFailed& error) {
       return broken_off(*blueprint, error.failure());
     } catch (...) {

@@ -18,7 +18,6 @@
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/explain/explainer.hpp"
-#include "sim/explain/former_defaults.hpp"
 #include "sim/report/idle_fault.hpp"
 #include "sim/report/numbers/chart.hpp"
 #include "sim/report/report.hpp"
@@ -133,11 +132,6 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   else
     signal = repeat_runs(terminal, [&](const KeepGoing& keep_going) {
       report = explainer.report(options, keep_going);
-      // Most files are new, and a former default would be a false lead for them.
-      if (quiet || (!options.with_details && !arguments.has("--json"))) return;
-      for (const FormerDefault& former :
-           former_defaults(explainer.simulation(), report.expected.size(), file, overrides, keep_going))
-        report.expected[former.expectation].notes.push_back(former.note);
     });
   write_plot(report, arguments, terminal);
   if (const auto diagram = arguments.value("--diagram"); diagram && signal == 0)
