@@ -23,7 +23,6 @@
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/store.hpp"
 #include "sim/batch/store_parts.hpp"
-#include "sim/run/changed_results.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::batch {
@@ -94,12 +93,10 @@ void compare_with_first(const std::string& path, const storing::Found& found, SQ
   if (!hold_same_plan(survey.files.front(), survey.plan.plan_hash, path, found.plan_hash))
     storing::refuse(path, say(kMergeOtherPlan, first, found.plan_hash, survey.plan.plan_hash),
                     say(kMergeOtherPlanHint));
-  if (!may_share_results(found.version, survey.plan.version) || found.format != survey.plan.format)
+  if (found.version != survey.plan.version || found.format != survey.plan.format)
     storing::refuse(path, say(kMergeOtherVersion, found.version, survey.plan.version, first),
                     say(kMergeOtherVersionHint));
-  // Parts of earlier releases lack the last measures. The merged file then lacks them too.
-  if (const std::string own = measures_of(db);
-      !own.starts_with(survey.measures) && !survey.measures.starts_with(own))
+  if (measures_of(db) != survey.measures)
     storing::refuse(path, say(kMergeOtherMeasures, first), say(kMergeOtherVersionHint));
   if (found.commit != survey.plan.commit && survey.merged.other_build.empty())
     survey.merged.other_build = path;

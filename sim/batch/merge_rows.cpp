@@ -118,11 +118,7 @@ bool gather(const std::string& path, const std::vector<std::string>& files,
   if (most_bytes > 0)
     db.exec(fmt::format("PRAGMA max_page_count = {}",
                         most_bytes / static_cast<std::uint64_t>(db.execAndGet("PRAGMA page_size").getInt())));
-  // A part of an earlier release has fewer measures. The others would be unknown for its runs.
-  const auto measures_in = [](const std::string& file) {
-    return open_to_read(file)->execAndGet("SELECT count(*) FROM measure").getInt();
-  };
-  copy_plan(db, *std::ranges::min_element(files, {}, measures_in));
+  copy_plan(db, files.front());
   std::uint64_t copied = 0;
   for (std::uint64_t begin = 0; begin < owners.size(); begin += kBlock)
     for (std::size_t first = 0; first < files.size(); first += kMostAttached) {

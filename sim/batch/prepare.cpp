@@ -54,33 +54,6 @@ std::string_view word_of_mode(ExpectationSpec::Mode mode) {
 /// A variant's name does not affect the runs, so a warning about it speaks against no row.
 bool is_about_name(const Problem& problem) { return problem.pointer == "/variants/base"; }
 
-/// No protocol of release 0.2.0 could declare these roles, whether it was shipped or a user's.
-bool is_recent_measure(const MeasureEntry& entry) {
-  const MeasureMeaning& meaning = entry.meaning;
-  const bool is_spread = meaning.kind == MeasureKind::time_until && meaning.subject.empty();
-  // These two have no role.
-  if (entry.name == "writes.missing-period" || entry.name == "probe.outage") return true;
-  return is_spread || meaning.is_outage() || meaning.role == MetricRole::routine ||
-         meaning.role == MetricRole::missing_writes ||
-         (meaning.role == MetricRole::second_writer && meaning.kind == MeasureKind::amount);
-}
-
-/// Release 0.4.0 did not store these. The totals among them cannot declare that.
-bool is_latest_measure(const MeasureEntry& entry) {
-  constexpr std::string_view kLatest[] = {"charges.repeated", "global-name.", "keys.moving-time",
-                                          "unsaved-movements."};
-  return entry.is_new_in_results ||
-         std::ranges::any_of(kLatest, [&](std::string_view name) { return entry.name.starts_with(name); });
-}
-
-/// Moves the measures that earlier releases lacked to the end, and lets an absent value of them mean
-/// "unknown". Parts of a batch from different releases can then be merged.
-void put_recent_last(std::vector<MeasureEntry>& measures) {
-  const auto latest = std::stable_partition(measures.begin(), measures.end(), std::not_fn(is_latest_measure));
-  const auto recent = std::stable_partition(measures.begin(), latest, std::not_fn(is_recent_measure));
-  for (auto entry = recent; entry != measures.end(); ++entry) entry->is_zero_if_absent = false;
-}
-
 /// Advice on a blueprint's settings. Groups whose stacks are alike have one and the same, which names none of
 /// them. The user has not named the groups of a study, so its advice names no group at all.
 std::vector<UserText> advice_on(const Problems& problems, bool is_of_study) {
@@ -137,7 +110,6 @@ class Preparation {
     for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s) configure(s);
     tell_scenarios_apart(prepared_);
     add_false_suspicions();
-    put_recent_last(prepared_.measures);
     for (std::uint32_t m = 0; m < prepared_.measures.size(); ++m)
       prepared_.measure_by_name[prepared_.measures[m].name] = m;
     check_measures();

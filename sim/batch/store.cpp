@@ -14,7 +14,6 @@
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/store_parts.hpp"
 #include "sim/batch/store_schema.hpp"
-#include "sim/run/changed_results.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::batch {
@@ -146,7 +145,7 @@ struct Store::Open {
     const auto rows = static_cast<std::uint64_t>(db->execAndGet("SELECT count(*) FROM run").getInt64());
     check_part(rows);
     if (rows >= (options.part ? options.part->rows(prepared.rows()) : prepared.rows())) return false;
-    if (!may_share_results(found.version, prepared.version))
+    if (found.version != prepared.version)
       refuse(path, say(kStoreOtherVersion, found.version, prepared.version), say(kStoreOldHint));
     if (const auto measure = storing::unknown_measure(*db, prepared))
       refuse(path, say(kStoreOtherMetric, shown(*measure)), say(kStoreOldHint));

@@ -7,7 +7,6 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/words.hpp"
-#include "sim/run/changed_results.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::course {
@@ -60,10 +59,28 @@ bool changes_verdict(const GivenAnswer& given, const Quiz& quiz, const Quiz::Ite
   return guess && given.is_right && given.is_right != is_right(*item.bookmark.question, item.answer, *guess);
 }
 
+/// Whether a model of the scenario was corrected after the last program that wrote progress of format 1.
+bool has_changed_since_format_1(const Scenario& scenario) {
+  // A protocol, or "protocol.parameter" if only the scenarios with that parameter have changed.
+  constexpr std::string_view kChanged[] = {
+      "bank", "beam", "journal-store.sync", "load-balancer", "membership", "orchestrator", "pod", "quorum-store.asks",
+      "quorum-store.reads-ask", "quorum-store.sync", "service", "sharding", "status-news", "swim.reconnect", "visits"};
+  for (const Group& group : scenario.groups)
+    for (const StackEntry& layer : group.stack) {
+      const ProtocolInfo& protocol = *layer.protocol;
+      if (std::ranges::contains(kChanged, protocol.name)) return true;
+      for (const auto& [position, value] : layer.parameters)
+        if (std::ranges::contains(kChanged, protocol.name + "." + protocol.parameters[position].name)) return true;
+    }
+  return std::ranges::any_of(scenario.timeline, [](const Step& step) {
+    return effect_of(step.verb) == VerbEffect::sets_parameters || effect_of(step.verb) == VerbEffect::removes_nodes;
+  });
+}
+
 bool is_of_run(const GivenAnswer& given, const Quiz& quiz) {
   if (given.run) return given.run == quiz.fingerprint;
   // Progress of format 1 names no run. Only a corrected model is known to have changed it.
-  return !given.question_id.empty() || changes_since(Release::of_c2ec83e1, quiz.blueprint->scenario).empty();
+  return !given.question_id.empty() || !has_changed_since_format_1(quiz.blueprint->scenario);
 }
 
 }  // namespace

@@ -4,7 +4,6 @@
 #include "sim/base/say.hpp"
 #include "sim/base/sorted_set.hpp"
 #include "sim/hunt/times.hpp"
-#include "sim/run/changed_results.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/node_states.hpp"
 #include "sim/words/words.hpp"
@@ -75,9 +74,7 @@ Json what_occurred(const Simulation& run) {
   const Blueprint& blueprint = run.blueprint();
   Json marks = Json::array(), states = Json::array();
   for (const auto& [mark, tally] : run.tallies())
-    if (const MarkInfo& info = blueprint.protocols[mark.layer.index()]->marks[mark.mark];
-        !is_newer_than_storms(info))
-      marks.push(info.name);
+    marks.push(blueprint.protocols[mark.layer.index()]->marks[mark.mark].name);
   for (const Step& step : blueprint.scenario.timeline) {
     const auto found = blueprint.found->find(step.id, 0);
     if (!found || found->front().empty()) continue;

@@ -14,8 +14,6 @@ CORE = ("gui/", *(f"sim/{layer}/" for layer in LAYERS.split()))
 
 # These files list what earlier releases did, or what the start page and the search show.
 CATALOGUES = {
-    "sim/run/added_names.cpp",
-    "sim/run/changed_results.cpp",
     "sim/batch/stored_meanings.cpp",
     "sim/scenario/subjects.cpp",
     "gui/model/builder/recipes.cpp",

@@ -163,24 +163,14 @@ int verify_run(const Claimed& claimed, const Overrides& further, const Terminal&
   if (claimed.scenario_hash && !file.has_hash(*claimed.scenario_hash, claimed.overrides, blueprint->scenario))
     compare(sentence::verify_scenario, hex_groups(blueprint->scenario.hash),
             hex_groups(*claimed.scenario_hash));
-  const bool is_same_scenario = same;
   compare(sentence::verify_fingerprint, hex_groups(simulation.fingerprint()),
           hex_groups(claimed.fingerprint));
   if (same)
     print(terminal,
           format(language, kVerifySame, printable(claimed.file), hex_groups(simulation.fingerprint()),
                  count_text(static_cast<std::int64_t>(simulation.counters().events))));
-  const auto restores = [&](const std::vector<std::string>& sets) {
-    Problems ignored;
-    const auto former = file.blueprint(registry_with(terminal.programs),
-                                       with_further(overrides, {{}, sets, {}}), claimed.limits, ignored);
-    if (!former) return false;
-    Simulation again(former);
-    return repeat_run(again, claimed, terminal) == 0 && again.fingerprint() == claimed.fingerprint;
-  };
   if (claimed.writer) print(terminal, other_build_line(*claimed.writer, language));
-  if (claimed.writer && is_same_scenario && !same)
-    print(terminal, changes_text(*claimed.writer, blueprint->scenario, restores, language));
+  if (claimed.writer && !same) print(terminal, changes_line(*claimed.writer, language));
   return same ? exit_code::as_stated : exit_code::not_as_stated;
 }
 

@@ -11,7 +11,6 @@
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/check/verify_versions.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
-#include "sim/scenario/reader.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -79,27 +78,6 @@ batch::Progress run_again(const batch::Prepared& prepared, const Registry& regis
   return batch::run_batch(prepared, registry, recheck, options);
 }
 
-std::string changes_of_row(const batch::Prepared& prepared, const batch::RunFacts& run,
-                           const FileWriter& writer, const Arguments& arguments, const Terminal& terminal) {
-  const Registry registry = registry_with(terminal.programs);
-  const auto restores = [&](const std::vector<std::string>& sets) {
-    batch::Plan plan = prepared.plan;
-    plan.sets.insert(plan.sets.end(), sets.begin(), sets.end());
-    Problems ignored;
-    const auto former = batch::prepare(plan, registry, ignored);
-    if (!former) return false;
-    Recheck recheck(*former, {run});
-    run_again(*former, registry, 1, recheck, arguments, terminal);
-    return recheck.same() == 1;
-  };
-  const std::size_t position = prepared.configuration_of(run.id).scenario;
-  Problems ignored;
-  const auto scenario =
-      read_scenario(prepared.scenarios[position].tree, prepared.plan.scenarios[position].path, registry,
-                    prepared.overrides_of(run.id), ignored);
-  return scenario ? changes_text(writer, *scenario, restores, terminal.language) : std::string();
-}
-
 }  // namespace
 
 int verify_results(const Arguments& arguments, const Terminal& terminal) {
@@ -141,9 +119,7 @@ int verify_results(const Arguments& arguments, const Terminal& terminal) {
     text += format(language, kRecheckOther, batch::replay_line(terminal.program, *prepared, others[i]));
   if (others.size() > kRecheckShown)
     text += format(language, kRecheckMore, count(others.size() - kRecheckShown));
-  if (!others.empty() && Interrupts::signal() == 0)
-    text += changes_of_row(*prepared, *std::ranges::find(stored, others.front(), &batch::RunFacts::id),
-                           writer, arguments, terminal);
+  if (!others.empty()) text += changes_line(writer, language);
   print(terminal, text);
   tell_without_row(progress, terminal);
   if (Interrupts::signal() != 0) return exit_code::interrupted(Interrupts::signal());

@@ -1,11 +1,9 @@
 #pragma once
-// Texts that `verify` prints about a file written by another build of netsplit.
+// The lines that `verify` prints about a file that another build of netsplit wrote.
 
 #include <string>
-#include <vector>
 
-#include "sim/run/changed_results.hpp"
-#include "sim/scenario/scenario.hpp"
+#include "sim/base/text.hpp"
 
 namespace netsplit::cli {
 
@@ -17,9 +15,7 @@ struct FileWriter {
 /// A line that names both builds. Empty if they are the same.
 std::string other_build_line(const FileWriter& writer, Language language);
 
-/// Lines that name the changes behind a different fingerprint. They call a change the cause only if undoing
-/// it restores the run. Empty if the same build wrote the file.
-std::string changes_text(const FileWriter& writer, const Scenario& scenario, const SettingsTest& restores,
-                         Language language);
+/// A line that says where to find the cause of a different run. Empty if the same build wrote the file.
+std::string changes_line(const FileWriter& writer, Language language);
 
 }  // namespace netsplit::cli

@@ -73,8 +73,6 @@ struct MeasureEntry {
   /// As declared. harm_of() also applies the rules for names.
   Harm harm = Harm::by_name;
   MeasureMeaning meaning{};
-  /// Only results measure it without being asked, and those of releases before 0.5.0 did not.
-  bool is_new_in_results = false;
 };
 
 /// Null if none of the measures has that role.
