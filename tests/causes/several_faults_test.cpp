@@ -100,9 +100,9 @@ TEST_CASE("trusting one node again does not follow from suspecting another") {
 }
 
 TEST_CASE("the silence of a node that shut down leads to the reason for its shutdown") {
-  // With this setting, b does not answer the gossip of a, so a still runs when the split ends.
+  // SEED
   const Run run(
-      1210, R"("phi-accrual", {"membership": {"stops-layers-first": false}}, "split-brain", "singleton")", R"(
+      1210, R"("phi-accrual", "membership", "split-brain", "singleton")", R"(
       {"name": "stall", "at": "57500ms", "pause": "d", "for": "24s"},
       {"name": "split", "at": "41500ms", "split": "a..b | c..e", "for": "25s"})");
   const std::uint32_t suspects = run.find("c", "suspect", 70, "a");

@@ -30,7 +30,7 @@ void Controller::list_hosts(const Ctx& ctx) {
     const std::size_t host = name.empty() ? hosts_ : named_hosts.try_emplace(name, hosts_).first->second;
     if (host == hosts_) {
       ++hosts_;
-      const std::string_view zone = ctx.config().evicts_by_zone ? ctx.zone_of(node) : std::string_view();
+      const std::string_view zone = ctx.zone_of(node);
       zone_of_host.push_back(named_zones.try_emplace(zone, named_zones.size()).first->second);
       zones_.resize(named_zones.size());
       zones_[zone_of_host.back()].name = zone;
@@ -86,7 +86,7 @@ void Controller::taint_in_zone(Ctx& ctx, std::size_t position, const std::set<st
   if (stops) return;
   const Duration interval = is_disrupted ? kSlowTaintInterval : kTaintInterval;
   // SwapLimiter: after a stop, the new limiter has no token.
-  if (had_stopped && ctx.config().evicts_by_zone) zone.next_taint = ctx.now() + interval;
+  if (had_stopped) zone.next_taint = ctx.now() + interval;
   if (ctx.now() < zone.next_taint) return;
   std::optional<std::size_t> host;
   for (auto& [node, place] : places_) {

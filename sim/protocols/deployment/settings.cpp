@@ -86,18 +86,6 @@ void ControllerSettings::fields(Fields<ControllerSettings>& f) {
   f.word("like", &ControllerSettings::like, kReleases,
          {"the release of Kubernetes whose rules apply; 1.33 also stands for earlier ones",
           "la versión de Kubernetes cuyas reglas se aplican; 1.33 vale también para las anteriores"});
-  f.word("monitor-phase", &ControllerSettings::monitor_phase, kPeriodPhases,
-         {"when it looks for silent hosts: at multiples of 5 s, or at a random phase",
-          "cuándo busca máquinas que no responden: en los múltiplos de 5 s, o con una fase aleatoria"});
-  f("evicts-by-zone", &ControllerSettings::evicts_by_zone,
-    {"the limits on evictions apply to each zone, as in Kubernetes",
-     "los límites de los desalojos se aplican a cada zona, como en Kubernetes"});
-  f("scales-in-one-step", &ControllerSettings::scales_in_one_step,
-    {"a scale chooses its pods and its ReplicaSets all at once, as in Kubernetes",
-     "un cambio de escala elige de una vez sus pods y sus ReplicaSets, como en Kubernetes"});
-  f("ready-is-progress", &ControllerSettings::ready_is_progress,
-    {"a created, deleted or ready pod is progress of a rollout too, as in Kubernetes",
-     "un pod creado, eliminado o listo también cuenta como avance de un despliegue, como en Kubernetes"});
 }
 
 void Rollout::fields(Fields<Rollout>& f) {

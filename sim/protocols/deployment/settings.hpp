@@ -53,9 +53,6 @@ struct ControllerSettings {
   Duration endpoints_lag = std::chrono::seconds{1};
   bool new_addresses = false;
   Rules like = Rules::since_1_34;
-  PeriodPhase monitor_phase = PeriodPhase::random;
-  /// Kubernetes has no such settings. With false, each gives the results of netsplit 0.4.0.
-  bool evicts_by_zone = true, scales_in_one_step = true, ready_is_progress = true;
   static void fields(Fields<ControllerSettings>& f);
 };
 

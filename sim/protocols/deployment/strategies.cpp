@@ -33,14 +33,7 @@ void Controller::scale(Ctx& ctx, std::uint32_t replicas) {
   const Census now = census(ctx);
   if (update == nullptr || before == 0 || now.old == 0 || now.fresh == 0) return;
   const std::uint32_t most_before = before + update->surge(before), most = replicas + update->surge(replicas);
-  if (ctx.config().scales_in_one_step) return share_out(ctx, {most_before, replicas == 0 ? 0 : most});
-  // The new pods take the rest of the change, in apply().
-  for (ReplicaSet& set : durable.replica_sets)
-    if (set.version != durable.wanted.version)
-      resize(ctx, set, (set.size * most + most_before / 2) / most_before);
-  const std::uint32_t old = census(ctx).old;
-  for (std::uint32_t count = now.fresh; count > 0 && old + count > most; --count)
-    retire(ctx, first_to_go(ctx, durable.wanted.version));
+  share_out(ctx, {most_before, replicas == 0 ? 0 : most});
 }
 
 /// Source: scale() in deployment/sync.go. The largest ReplicaSet gets its share first, and then the rounding.
@@ -162,7 +155,7 @@ Controller::PodRecord& Controller::first_to_go(const Ctx& ctx, std::uint32_t ver
   };
   // getPodsToDelete ranks the pods once, so those that this step has deleted still count.
   for (const PodRecord& pod : durable.pods)
-    if (!pod.is_terminating || (ctx.config().scales_in_one_step && pod.deleted == ctx.now()))
+    if (!pod.is_terminating || pod.deleted == ctx.now())
       ++on_host[host_of(pod)];
   const auto rank = [&](const PodRecord& pod) {
     // Since Kubernetes 1.22, ages compare by their logarithm, and the random uid decides within a class.
@@ -196,7 +189,7 @@ void Controller::follow_rollout(Ctx& ctx) {
   const Census last = std::exchange(rollout.last, now);
   const bool has_moved = now.fresh > last.fresh || now.old < last.old || now.ready > last.ready ||
                          now.old_available + now.fresh_available > last.old_available + last.fresh_available;
-  if (now.fresh_available > rollout.most_updated || (has_moved && ctx.config().ready_is_progress))
+  if (now.fresh_available > rollout.most_updated || has_moved)
     ctx.arm(Timer::deadline, ctx.config().progress_deadline);
   rollout.most_updated = std::max(rollout.most_updated, now.fresh_available);
   if (now.old > 0 || now.fresh_available < durable.replicas) return;

@@ -117,7 +117,7 @@ void ClusterMembership::on_message(Ctx& ctx, NodeId, const GossipEnvelope& envel
   if (status_ == MemberStatus::exiting && !exiting_) begin_exit(ctx);
   // The layers above stop first, so a region can report its end and a singleton can release its lease.
   if (status_ == MemberStatus::down && status_before != MemberStatus::down)
-    ctx.config().stops_layers_first ? ctx.arm(Timer::shut_down, Duration{0}) : shut_down_when_down(ctx);
+    ctx.arm(Timer::shut_down, Duration{0});
   if (talks_back) gossip_to(ctx, envelope.from);
 }
 

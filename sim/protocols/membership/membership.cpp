@@ -133,12 +133,6 @@ void ClusterMembership::Config::fields(Fields<Config>& f) {
      "hace que un despliegue elimine al final los pods de los miembros más antiguos"})
       .may_become("true");
   add_transport_fields(f);
-  f("stops-layers-first", &Config::stops_layers_first,
-    {"whether a member that hears of its downing lets the layers above stop before it exits, as in Pekko",
-     "si el miembro que se entera de su baja deja que se detengan las capas superiores antes de terminar, como en Pekko"});
-  f("quarantines-at-shutdown", &Config::quarantines_at_shutdown,
-    {"whether a member that shuts down quarantines the other downed members, as in Pekko",
-     "si el miembro que se apaga pone en cuarentena a los demás miembros dados de baja, como en Pekko"});
 }
 
 std::optional<RemotingSettings> ClusterMembership::remoting(const Config& config) {

@@ -119,8 +119,6 @@ struct ClusterMembership : Membership, ClusterView {
     Duration shutdown_after_unsuccessful_join_seed_nodes{0};
     bool app_version = false, pod_deletion_cost = false;
     Transport transport = Transport::tcp;
-    bool stops_layers_first = true;
-    bool quarantines_at_shutdown = true;
     static void fields(Fields<Config>& f);
   };
 

@@ -58,15 +58,12 @@ void Pod::Config::fields(Fields<Config>& f) {
      "tiempo que espera el preStop antes de SIGTERM; forma parte del periodo de gracia"})
       .may_raise()
       .may_become("5s");
-  f.word("status-phase", &Config::status_phase, kPeriodPhases,
-         {"when the hosts of a deployment report their status: together, or each at its own phase",
-          "cuándo informan de su estado las máquinas de un deployment: a la vez, o cada una con su fase"});
 }
 
 void Pod::on_start(Ctx& ctx) {
   time_counted_ = ctx.now();
   Stream of_host = ctx.stream_of_host();
-  const bool has_phase = ctx.config().status_phase == PeriodPhase::random && !ctx.peers<k8s::Api>().empty();
+  const bool has_phase = !ctx.peers<k8s::Api>().empty();
   ctx.arm_every(Timer::tell, has_phase ? draw_phase(of_host, kStatusSync) : kStatusSync, kStatusSync, {});
   ctx.stop_above();
   const bool has_controller = !ctx.peers<pods::Metrics>().empty() || !ctx.peers<k8s::Api>().empty();

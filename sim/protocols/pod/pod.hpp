@@ -111,7 +111,6 @@ struct Pod : Container, k8s::OwnPod {
     ProbeSettings startup_probe;
     Law image_pull = Constant{Duration{0}};
     Duration pre_stop{0};
-    PeriodPhase status_phase = PeriodPhase::random;
     static void fields(Fields<Config>& f);
   };
   struct Durable {

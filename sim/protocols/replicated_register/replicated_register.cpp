@@ -22,10 +22,6 @@ void Register::Config::fields(Fields<Config>& f) {
      "cada cuánto anuncia el primario su papel a los miembros"})
       .at_least(std::chrono::milliseconds{1})
       .may_lower();
-  f("wait-for-margin", &Config::wait_for_margin,
-    {"whether a new primary waits for the down-removal-margin of split-brain",
-     "si el nuevo primario espera a que pase el down-removal-margin de split-brain"})
-      .may_become("true");
 }
 
 // Who leads.
@@ -34,7 +30,7 @@ namespace {
 
 Duration removal_margin_of(Context<Register>& ctx) {
   const auto downing = ctx.use<const Downing>();
-  return downing && ctx.config().wait_for_margin ? downing->removal_margin() : Duration{0};
+  return downing ? downing->removal_margin() : Duration{0};
 }
 
 }  // namespace

@@ -61,7 +61,6 @@ struct Promote {
   static constexpr std::string_view name = "promote";
   static constexpr std::string_view spanish = "primario";
   static constexpr std::string_view withholds = "others.primary";
-  static constexpr std::string_view settings = "wait-for-margin";
   static constexpr Text says{"{node} becomes primary", "{node} pasa a ser primario"};
   static constexpr Text because{"{node} is the oldest member; epoch {epoch} begins",
                                 "{node} es el miembro más antiguo; empieza la época {epoch}"};
@@ -142,7 +141,6 @@ struct Register {
   struct Config {
     Acknowledge acknowledge = Acknowledge::reached;
     Duration announce_every = std::chrono::seconds{1};
-    bool wait_for_margin = true;
     static void fields(Fields<Config>& f);
   };
   static constexpr Total totals[] = {
