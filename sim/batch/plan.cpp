@@ -165,10 +165,7 @@ bool is_hash_of(std::uint64_t hash, const PlannedScenario& scenario) {
   if (hash == hash_of(scenario)) return true;
   Problems ignored;
   const auto tree = read_json(scenario.text, scenario.path, ignored);
-  if (!tree) return false;
-  const auto had = [&](const Json& then) { return hash == hash_of_tree(then, scenario.path); };
-  const std::vector<Json> former = with_former_texts(*tree);
-  return had(*tree) || std::any_of(former.begin(), former.end(), had);
+  return tree && hash == hash_of_tree(*tree, scenario.path);
 }
 
 std::optional<PlannedScenario> read_planned(const std::string& path, Problems& problems) {

@@ -48,7 +48,7 @@ struct Plan {
   std::vector<std::string> measures;
   /// By path: hash_of() each scenario when the plan was written. Empty for a plan that was typed.
   std::map<std::string, std::uint64_t> written_for;
-  /// Of a plan from a results file: the netsplit that ran it, "0.1.0".
+  /// Of a plan from a results file: the netsplit that ran it.
   std::string version;
   /// Describes the cluster and the faults that the scenarios stand for (sim/clusters/advice/study.hpp). It
   /// does not affect the runs. Null in any other plan.
@@ -78,8 +78,7 @@ std::optional<Json> read_planned_tree(const Plan& plan, const PlannedScenario& p
 /// Identifies what a scenario does, and the topology's file that it names: not its layout, nor its texts for
 /// people.
 std::uint64_t hash_of(const PlannedScenario& scenario);
-/// Whether a plan of this or an earlier version means the scenario by that hash. Until commit 527c6886 hashes
-/// covered texts.
+/// Whether a stored plan means the scenario by that hash. The oldest hashes also cover its texts.
 bool is_hash_of(std::uint64_t hash, const PlannedScenario& scenario);
 /// The bytes of the topology's file that a scenario of this path names; empty if it names none.
 std::string topology_beside(const Json& scenario, const std::string& path);

@@ -6,7 +6,6 @@
 #include <variant>
 
 #include "sim/base/fingerprint.hpp"
-#include "sim/scenario/former_texts.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/scenario/scenario.hpp"
 
@@ -60,7 +59,7 @@ Json variants_in(const Json& variants) {
   return left;
 }
 
-/// With texts: as scenario_hash() was until commit 527c6886.
+/// The hashes in the oldest stored reports were taken `with_texts`.
 std::uint64_t hash_of_members(const Json& effective, std::span<const Step> timeline, bool with_texts) {
   constexpr std::string_view kNever[] = {"$schema",  "seed",    "params",  "title",    "bookmarks", "words",
                                          "headline", "subject", "diagram", "variants", "compare"};
@@ -101,30 +100,11 @@ Json without_texts(const Json& root) {
   return left;
 }
 
-std::vector<Json> with_former_texts(const Json& root) {
-  std::vector<Json> former;
-  const Json* const name = root.find("name");
-  if (name == nullptr || !name->is_string()) return former;
-  for (const FormerTexts& texts : former_texts()) {
-    if (texts.scenario != name->text()) continue;
-    Problems none;
-    const auto by_pointer = read_json(texts.by_pointer, "", none);
-    former.push_back(root);
-    for (const JsonMember& text : by_pointer->members()) former.back().set(text.key, text.value);
-  }
-  return former;
-}
-
 bool is_hash_of(std::uint64_t hash, const Json& root, const Overrides& overrides, const Scenario& scenario) {
   if (hash == scenario.hash) return true;
-  const auto had = [&](const Json& tree) {
-    Problems ignored;
-    const auto effective = apply(tree, "", overrides, ignored);
-    return effective && hash == hash_of_members(effective->tree, scenario.timeline, true);
-  };
-  if (had(root)) return true;
-  const std::vector<Json> former = with_former_texts(root);
-  return std::any_of(former.begin(), former.end(), had);
+  Problems ignored;
+  const auto effective = apply(root, "", overrides, ignored);
+  return effective && hash == hash_of_members(effective->tree, scenario.timeline, true);
 }
 
 }  // namespace netsplit

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <span>
-#include <vector>
 
 #include "sim/scenario/json.hpp"
 
@@ -22,13 +21,8 @@ std::uint64_t scenario_hash(const Json& effective, std::span<const Step> timelin
 /// `says` and `hint`. Of a `fails` it keeps that it is there.
 Json without_texts(const Json& root);
 
-/// Whether a report or a table of fingerprints means this scenario by that hash. Until commit 527c6886 hashes
-/// covered `about`, `sources`, `hint` and `fails`: those count too, also if a shipped scenario was edited
-/// since. `root` and `overrides`: what `scenario` was read from.
+/// Whether a stored report or table means this scenario by that hash. The oldest hashes also cover `about`,
+/// `sources`, `hint` and `fails`. `scenario` was read from `root` with `overrides`.
 bool is_hash_of(std::uint64_t hash, const Json& root, const Overrides& overrides, const Scenario& scenario);
-
-/// A shipped scenario as it was in commit 527c6886, if only its texts have changed since. Several if
-/// scenarios share the name; empty if no text has changed, or if it is not shipped.
-std::vector<Json> with_former_texts(const Json& root);
 
 }  // namespace netsplit
