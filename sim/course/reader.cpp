@@ -76,7 +76,7 @@ std::string FileReader::beside(std::string name) const {
 LabFile find_lab(FileReader& reader, const std::string& name) {
   const std::string own = reader.path_of(name + "/lab"),
                     shipped = reader.path_of("sim/programs/labs/" + name + "/lab");
-  if (shipped.empty() || (!own.empty() && is_recent_lab(name))) return {own, false};
+  if (shipped.empty() || !own.empty()) return {own, false};
   return {shipped, true};
 }
 

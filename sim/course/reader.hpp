@@ -57,9 +57,6 @@ UserText in_both_languages(const UserText& text);
 /// These keys, and those of a run.
 std::vector<KeyInfo> with_run_keys(std::initializer_list<KeyInfo> keys);
 
-/// Whether 0.5.0 has added this lab. A user's folder of its name comes first, as it did before.
-inline bool is_recent_lab(std::string_view name) { return name == "commit" || name == "paxos"; }
-
 inline constexpr Text kNoLabFolder{"{} is neither a shipped lab nor a folder with a lab.json",
                                    "{} no es una práctica incluida ni una carpeta con un lab.json"};
 

@@ -51,8 +51,6 @@ std::string lab_file_of(const course::Exercise& exercise);
 std::string lab_file_of(const course::Lesson& lesson);
 /// Changes with the exercise's scenario, options and goal, and with the version of netsplit.
 std::string digest_of(const course::Lesson& lesson);
-/// Says what a release has corrected. Empty unless the exercise is a shipped one with such a correction.
-UserText correction_of(const course::Lesson& lesson, const Key::Lesson& assigned);
 /// Throws BadInput if the course has lost the lesson or its exercise.
 const course::Lesson& lesson_of(const Key::Lesson& assigned, const course::Course& course);
 

@@ -13,9 +13,6 @@ inline constexpr const char* kResultEnding = ".result.json";
 Mark whole_lab_mark(const std::string& lab_file, const std::vector<SourceFile>& files, std::uint64_t seed,
                     const ProgramRules& rules);
 
-/// Says why a seed of version 0.4.0 can give other points in this lab. Empty if it cannot.
-UserText correction_of(const labs::Lab& lab);
-
 /// Marks all submissions, or only the one at that position. Each stage is an item, and the first mark of a
 /// student has the feedback. Throws BadInput if no program can start.
 Marks mark_lab(const labs::Lab& lab, const std::vector<LabSubmission>& submissions, std::uint64_t seed,

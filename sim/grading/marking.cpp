@@ -239,7 +239,7 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
     if (assigned.digest.empty()) continue;
     if (has_changed[position])
       marks.remarks.push_back(say(kInLesson, lesson.number,
-                                  joined(say(kExerciseChanged), ". ", correction_of(lesson, assigned))));
+                                  say(kExerciseChanged)));
     const std::vector<Marks::Item> items = exercise_items(lesson);
     for (std::size_t part = 0; part < items.size(); ++part)
       add_item(marks, items[part],

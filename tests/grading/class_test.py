@@ -379,7 +379,7 @@ class Programs(Assignment):
         key["assigned"][0]["digest"] = "0000 0000 0000 0001"
         (self.home / "key.json").write_text(json.dumps(key))
         printed = self.netsplit("grade", "answers", "--programs", "--no-sandbox")
-        self.assertIn("Since version 0.4.0, it also tests the exact deadline", printed)
+        self.assertIn("has changed since", printed)
         self.assertEqual(self.points(), [3, 2.4])
         files = {"".join(file.suffixes): file.read_text() for file in (self.home / "feedback").glob("02-luis-*")}
         self.assertEqual(sorted(files), [".json", ".jsonl", ".result.json", ".svg", ".txt"])

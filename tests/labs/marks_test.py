@@ -192,15 +192,16 @@ class Folders(Case):
         self.assertEqual(remarks[3], "")
         self.assertRegex(self.printed, r"points, of 5 students 5 \S+ 3 2 \S+ 1")
 
-    def test_the_seed_of_an_earlier_version_names_the_correction(self):
-        lab = json.loads((self.home / "short/lab.json").read_text())
-        lab["stages"] = [{"name": "storm", "runs": 4, "expect": ["kept"], "storm": {"until": "3s", "scale": "300ms"}}]
-        self.write({"short/lab.json": json.dumps(lab), "in/ana.py": RIGHT})
+    def test_the_seed_of_another_version_gets_a_warning(self):
+        self.write({"in/ana.py": RIGHT})
         self.grade("in")
-        self.assertNotIn("0.5.0", self.printed)
+        self.assertNotIn("did not draw the seed", self.printed)
+        (self.home / "in-marks/seed-version.txt").write_text("0.5.0\n")
+        self.grade("in")
+        self.assertIn("did not draw the seed", self.printed)
         (self.home / "in-marks/seed-version.txt").unlink()
         self.grade("in")
-        self.assertIn('Since version 0.5.0, the storms of this lab have rounds. "kinds": ["series"]', self.printed)
+        self.assertIn("did not draw the seed", self.printed)
 
     def test_one_late_student_and_an_empty_folder(self):
         self.write({"in.zip": zipped({"ana/" + name: text for name, text in SPLIT.items()})})

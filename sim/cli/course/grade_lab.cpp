@@ -23,9 +23,10 @@ namespace {
 constexpr Text kBadSeedFile{"this file must hold one whole number",
                             "este archivo debe contener un número entero"};
 constexpr Text kBadSeedFileHint{"delete it to draw a new seed", "bórrelo para sortear otra semilla"};
-constexpr Text kOlderSeed{"If you used this seed with an earlier version, the points can differ now. {}.",
-                          "Si usó esta semilla con una versión anterior, los puntos pueden cambiar. {}."};
-/// It names the version that drew the seed. Version 0.4.0 wrote none.
+constexpr Text kOlderSeed{
+    "This version of netsplit did not draw the seed in {}, so the points can differ from earlier marks.",
+    "Esta versión de netsplit no sorteó la semilla de {}, así que los puntos pueden diferir de los anteriores."};
+/// It names the version that drew the seed. The oldest folders lack it.
 constexpr const char* kSeedVersionFile = "seed-version.txt";
 constexpr Text kNoSeedEntropy{"the system gives no random numbers",
                               "el sistema no proporciona números aleatorios"};
@@ -118,11 +119,9 @@ std::uint64_t hidden_seed(const std::filesystem::path& folder) {
   return seed;
 }
 
-UserText remark_on_seed(const std::filesystem::path& folder, const labs::Lab& lab) {
-  const UserText correction = grading::correction_of(lab);
-  std::error_code none;
-  if (correction.empty() || std::filesystem::exists(folder / kSeedVersionFile, none)) return {};
-  return say(kOlderSeed, correction);
+UserText remark_on_seed(const std::filesystem::path& folder) {
+  const std::string drawn_by = read_text_file(folder / kSeedVersionFile, kLargestSeedFile).value_or("");
+  return trimmed(drawn_by) == version() ? UserText{} : say(kOlderSeed, printable((folder / "seed.txt").string()));
 }
 
 int grade_lab(const Arguments& arguments, const Terminal& terminal) {
@@ -150,7 +149,7 @@ int grade_lab(const Arguments& arguments, const Terminal& terminal) {
                            }};
   grading::Marks all = grading::mark_lab(lab, submissions, hidden_seed(output), rules, crew, only);
   bar.clear();
-  if (const UserText remark = remark_on_seed(output, lab); !remark.empty()) all.remarks.push_back(remark);
+  if (const UserText remark = remark_on_seed(output); !remark.empty()) all.remarks.push_back(remark);
   const std::vector<std::string> names = feedback_names(people);
   for (const grading::Marks::Student& student : all.students)
     write_feedback(student.marks.front(), output / "feedback" / names[student.number - 1]);

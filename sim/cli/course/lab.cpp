@@ -24,6 +24,10 @@ namespace netsplit::cli {
 namespace {
 
 constexpr Text kNoLab{"there is no such lab", "no existe esa práctica"};
+constexpr Text kTwoLabs{"a shipped lab and a folder here have this name",
+                        "una práctica incluida y una carpeta de aquí tienen este nombre"};
+constexpr Text kTwoLabsHint{"write ./{} for the folder. For the shipped lab, rename the folder",
+                            "escriba ./{} para usar la carpeta. Para usar la práctica incluida, cambie el nombre de la carpeta"};
 constexpr Text kNoLabHint{"name a folder with a lab.json, or a shipped lab: netsplit lab",
                           "indique una carpeta con un lab.json o una práctica incluida: netsplit lab"};
 constexpr Text kLabHasCheck{"this lab has a check, {}, which would run with your rights",
@@ -227,10 +231,16 @@ int act_on_lab(const Arguments& arguments, const Terminal& terminal) {
 
 labs::Lab lab_called(const std::string& word) {
   const std::string shipped = labs::shipped_lab(word);
-  if (shipped.empty() || course::is_recent_lab(word))
-    for (const std::string& file : {word, (std::filesystem::path(word) / "lab.json").string()})
-      if (std::error_code none; std::filesystem::is_regular_file(file, none)) return labs::read_lab(file);
-  if (!shipped.empty()) return labs::read_lab(shipped);
+  const std::filesystem::path own = std::filesystem::path(word) / "lab.json";
+  std::error_code none;
+  if (!shipped.empty()) {
+    // The current folder may hold students' files, so its lab must not silently replace the shipped one.
+    if (std::filesystem::is_regular_file(own, none) && !std::filesystem::equivalent(own, shipped, none))
+      throw BadInput(printable(word), say(kTwoLabs), say(kTwoLabsHint, word));
+    return labs::read_lab(shipped);
+  }
+  for (const std::string& file : {word, own.string()})
+    if (std::filesystem::is_regular_file(file, none)) return labs::read_lab(file);
   throw BadInput(printable(word), say(kNoLab), say(kNoLabHint));
 }
 

@@ -66,7 +66,7 @@ void write_autograder(const labs::Lab& lab, const std::filesystem::path& folder,
   fs::create_directory(folder / "netsplit-lab");
   for (const auto& [name, text] : labs::standalone_files(lab))
     write_file((folder / "netsplit-lab" / name).string(), text);
-  if (const UserText remark = remark_on_seed(folder, lab); !remark.empty()) dialogue.write(remark);
+  if (const UserText remark = remark_on_seed(folder); !remark.empty()) dialogue.write(remark);
   dialogue.write(say(kAutograderWritten, folder.string(), lab.points()));
   print(dialogue.terminal(), fmt::format("  (cd {} && python3 -m zipfile -c ../{}-autograder.zip *)\n",
                                          printable(shell_file(folder.string())), lab.name));

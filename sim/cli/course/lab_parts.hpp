@@ -22,7 +22,7 @@ void write_autograder(const labs::Lab& lab, const std::filesystem::path& folder,
 
 /// Reads seed.txt in the folder. Without that file, it draws a seed and writes it there. Throws BadInput.
 std::uint64_t hidden_seed(const std::filesystem::path& folder);
-/// Names the corrections of the lab, unless hidden_seed() has drawn the seed of that folder since then.
-UserText remark_on_seed(const std::filesystem::path& folder, const labs::Lab& lab);
+/// A warning, unless this version has drawn the seed of that folder.
+UserText remark_on_seed(const std::filesystem::path& folder);
 
 }  // namespace netsplit::cli
