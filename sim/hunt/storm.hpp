@@ -22,8 +22,6 @@ inline constexpr StormKind kAllStormKinds[] = {StormKind::series, StormKind::qui
 std::string_view name_of_storm(StormKind kind);
 
 struct StormOptions {
-  /// False: faults spread evenly within the quarry's bounds, and no series has a spell of late messages.
-  bool follows_messages = true;
   /// Replaces the time scale of the protocols.
   std::optional<Duration> scale{};
   /// Series also reject packets, reset connections, rename nodes, and strike the subjects of marks.

@@ -87,7 +87,7 @@ StormSetting storm_setting(const Quarry& quarry, const Trials& trials, const Sto
   setting.scale = options.scale.value_or(
       time_scale(scenario, setting.pool, quarry.bounds.latest - quarry.bounds.earliest));
   while (setting.grain * 10'000 <= setting.scale) setting.grain *= 10;
-  if (options.follows_messages) setting.messages = message_times(quarry, trials, setting.grain);
+  setting.messages = message_times(quarry, trials, setting.grain);
   return setting;
 }
 

@@ -23,7 +23,7 @@ struct StormSetting {
   Duration scale{};
   /// A power of ten. Drawn times are multiples of it.
   Duration grain{1};
-  /// Nothing: the storms ignore messages.
+  /// Nothing if no message is sent before the latest fault.
   std::optional<Messages> messages{};
 
   const Scenario& scenario() const { return example->scenario; }

@@ -68,19 +68,16 @@ void check_files_beside(const hunt::Quarry& quarry, const HuntOrder& order) {
 }
 
 /// Removes the kinds that concern a storm. Nothing if there is none.
-std::optional<hunt::StormOptions> take_storm(std::vector<hunt::Kind>& kinds, const Arguments& arguments) {
+std::optional<hunt::StormOptions> take_storm(std::vector<hunt::Kind>& kinds) {
   using hunt::Kind;
   const std::size_t before = kinds.size();
   const auto take = [&](Kind kind) { return std::erase(kinds, kind) != 0; };
-  hunt::StormOptions options{.follows_messages = !arguments.has("--even-storms"),
-                             .is_wide = take(Kind::wide_storm),
+  hunt::StormOptions options{.is_wide = take(Kind::wide_storm),
                              .repeats_commands = take(Kind::commands)};
   take(Kind::storm);
   if (take(Kind::series)) options.kinds.push_back(hunt::StormKind::series);
   if (take(Kind::quick_rounds)) options.kinds.push_back(hunt::StormKind::quick_rounds);
   if (take(Kind::slow_rounds)) options.kinds.push_back(hunt::StormKind::slow_rounds);
-  // This flag gives the storms of release 0.2.0.
-  if (options.kinds.empty() && !options.follows_messages) options.kinds = {hunt::StormKind::series};
   return kinds.size() == before ? std::nullopt : std::optional(options);
 }
 
@@ -100,7 +97,7 @@ HuntOrder read_hunt_order(const Arguments& arguments, Problems& problems) {
     });
   if (const auto kinds = arguments.value("--vary"))
     if (auto read = hunt::read_kinds(*kinds, problems)) order.kinds = std::move(*read);
-  order.storm = take_storm(order.kinds, arguments);
+  order.storm = take_storm(order.kinds);
   if (order.storm && order.storm->repeats_commands &&
       order.storm->kinds == std::vector{hunt::StormKind::series})
     problems.add({"--vary", {}, {}, say(sentence::hunt_commands_need_rounds)});
