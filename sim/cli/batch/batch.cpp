@@ -53,10 +53,9 @@ int run_a_batch(const Arguments& arguments, const Terminal& terminal) {
   const auto results = results_word(arguments);
   const auto output = arguments.value("--output");
   if (!results && !output) throw BadInput("batch", say(kBatchNeedsOutput), say(kBatchNeedsOutputHint));
-  auto members = members_plan(arguments, terminal);
-  const batch::Prepared prepared = prepare_with_members(
-      members, arguments, terminal, [&] { return prepared_of(arguments, registry, terminal, {}, members); });
-  if (members) print(terminal, preface(*members, prepared.plan, terminal.language));
+  const auto members = members_plan(arguments, terminal);
+  const batch::Prepared prepared = prepared_of(arguments, registry, terminal, {}, members);
+  if (members) print(terminal, preface(*members, terminal.language));
   const std::string path = output ? *output : *results;
   const auto store = open_store(path, prepared, arguments, terminal);
   if (arguments.has("--only-plan")) {

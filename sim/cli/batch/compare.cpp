@@ -198,7 +198,7 @@ bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, con
   return true;
 }
 
-/// Returns the version that wrote the results: "0.1.0 (052c42fa1b)".
+/// Returns the version that wrote the results, with its commit.
 std::string program_of(const batch::Prepared& prepared) {
   return printable(build_name(prepared.version, prepared.commit));
 }
@@ -318,17 +318,15 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
   const std::string path = results ? *results : arguments.value("--output").value_or("");
   std::string keys;
   const auto out = arguments.value("--out");
-  auto members = members_plan(arguments, terminal);
+  const auto members = members_plan(arguments, terminal);
   const std::string folder = out ? *out + "/splits" : "";
-  const batch::Prepared prepared = prepare_with_members(members, arguments, terminal, [&] {
-    return prepare(arguments, registry, terminal, members, folder, keys);
-  });
+  const batch::Prepared prepared = prepare(arguments, registry, terminal, members, folder, keys);
   const auto x = abscissa(arguments, prepared);
   const ComparisonGoal goal = goal_of(arguments, prepared);
   const bool has_plan = out && keeps_plan(arguments, prepared, *out);
   if (out) check_folder(*out);
   if (out && members) write_scenarios(prepared.plan, folder);
-  const std::string head = members ? preface(*members, prepared.plan, terminal.language) : "";
+  const std::string head = members ? preface(*members, terminal.language) : "";
   const bool is_json = arguments.has("--json");
   if (!is_json && (prepared.plan.study.is_null() || arguments.has("--details"))) print(terminal, head);
 

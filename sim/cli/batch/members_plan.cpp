@@ -5,13 +5,11 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "sim/base/comma_list.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/store.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
 #include "sim/cli/describe/field_words.hpp"
 #include "sim/cli/scenario_files.hpp"
@@ -33,9 +31,6 @@ constexpr Text kMembersAndNodes{"--members already gives the number of nodes. Le
                                 "--members ya da el número de nodos. Quite una de las dos opciones"};
 constexpr Text kNodesWithFiles{"--nodes makes the scenarios, so {} is not allowed here",
                                "--nodes crea los escenarios, así que aquí no se admite {}"};
-constexpr Text kMembersFixed{
-    "only the fixed splits have these settings or columns, so they run instead of the catalogue",
-    "solo los cortes fijos tienen estos ajustes o columnas, así que se ejecutan en vez del catálogo"};
 constexpr Text kLeaseWasInZone{
     "these runs have the lease service in a zone. To move it, repeat the batch without --lease-zone",
     "en estas ejecuciones el servicio de concesiones está en una zona. Para trasladarlo, repita el lote sin --lease-zone"};
@@ -47,46 +42,9 @@ constexpr Text kProductOfSystem{
 constexpr Text kMembersZones{"zones", "zonas"};
 constexpr Text kMembersNames{"names", "nombres"};
 constexpr Text kMembersRoles{"roles", "roles"};
-constexpr Text kMembersStableAfter{"stable-after 20 s", "stable-after 20 s"};
-constexpr Text kMembersSettings{
-    "failure detection as in Akka and Pekko; delays between members of 20 ms, 60 ms at p99",
-    "detección de fallos como en Akka y Pekko; retardos entre miembros de 20 ms, 60 ms en el p99"};
-constexpr Text kMembersLease{"every side reaches the lease service",
-                             "todos los lados alcanzan el servicio de concesiones"};
-constexpr Text kMembersApplications{
-    "applications: one singleton, and a register on all members, with a client on each side",
-    "aplicaciones: una instancia única y un registro en todos los miembros, con un cliente en cada lado"};
-constexpr Text kMembersReferee{"keep-referee's address = {0} (the oldest)",
-                               "address de keep-referee = {0} (el más antiguo)"};
-constexpr Text kMembersNoRole{
-    "strategies count all members (for one role: --strategies 'keep-majority(role=role {0})')",
-    "las estrategias cuentan a todos los miembros (con un solo rol: --strategies "
-    "'keep-majority(role=role {0})')"};
-constexpr Text kMembersAssumed{"assumed", "supuesto"};
-
-std::vector<std::string> fixed_split_names(const advice::Cluster& cluster) {
-  std::vector<std::string> names;
-  for (const clusters::UsualSplit& split : clusters::usual_splits(cluster.model)) names.push_back(split.name);
-  return names;
-}
 
 advice::TypedFields scenario_fields(const Arguments& arguments) {
   return typed_fields(arguments, config::Field::nodes, advice::kLastScenarioField);
-}
-
-bool continues_former_batch(const Arguments& arguments) {
-  const auto output = arguments.value("--output");
-  return output && !arguments.has("--force") && !arguments.has("--renew") &&
-         batch::is_results_file(*output) && batch::stored_plan(*output).version == "0.1.0";
-}
-
-bool says_stable_after(const batch::Plan& plan) {
-  const auto is = [](const std::string& text) {
-    const std::string name = text.substr(0, text.find('='));
-    return name.substr(name.find_last_of("./") + 1) == "stable-after";
-  };
-  return std::any_of(plan.sets.begin(), plan.sets.end(), is) ||
-         std::any_of(plan.axes.begin(), plan.axes.end(), [&](const batch::Axis& a) { return is(a.name); });
 }
 
 std::string members_line(const clusters::ModelledCluster& cluster, Language language) {
@@ -104,12 +62,6 @@ std::string legend(const clusters::ModelledCluster& cluster) {
     text += fmt::format("{}{}={}:{}", text.empty() ? "" : ", ", m.name, printable(m.address.host),
                         m.address.port);
   return text;
-}
-
-/// Writes what the timeline of a split does: "a..b | c..e", "crash d", "pause a, for 45 s" without the times.
-std::string what_of(const clusters::UsualSplit& split) {
-  constexpr std::size_t kWidest = 32;  // columns
-  return shorten((split.sizes.empty() ? "" : split.sizes + "  ") + split.what, kWidest);
 }
 
 }  // namespace
@@ -162,47 +114,25 @@ std::optional<MembersPlan> members_plan(const Arguments& arguments, const Termin
       throw BadInput("--product", say(kProductOfSystem));
     cluster.product = product.name();
   }
-  const bool is_former = continues_former_batch(arguments);
   std::vector<std::string> names;
   if (const auto chosen = arguments.value("--splits")) {
     for (const std::string_view name : split_at_commas(*chosen))
       if (!name.empty()) names.emplace_back(name);
     if (names.empty()) names.push_back(*chosen);
-  } else if (is_former) {
-    names = fixed_split_names(cluster);
   }
-  return MembersPlan{advice::campaign_for(request, cluster, names), is_former, settings};
-}
-
-batch::Prepared prepare_with_members(std::optional<MembersPlan>& members, const Arguments& arguments,
-                                     const Terminal& terminal,
-                                     const std::function<batch::Prepared()>& prepare) {
-  try {
-    return prepare();
-  } catch (const BadInput& error) {
-    if (!members || arguments.has("--splits") || !scenario_fields(arguments).empty()) throw;
-    advice::Campaign& campaign = members->campaign;
-    campaign = advice::campaign_for(campaign.request, campaign.cluster, fixed_split_names(campaign.cluster));
-    try {
-      batch::Prepared prepared = prepare();
-      complain(terminal, kMembersFixed.in(terminal.language));
-      return prepared;
-    } catch (const BadInput&) {
-      throw BadInput(error.problems());
-    }
-  }
+  return MembersPlan{advice::campaign_for(request, cluster, names), settings};
 }
 
 void add_members(const MembersPlan& members, const Arguments& arguments, const std::string& folder,
                  batch::Plan& plan) {
   const advice::StudyOptions options{folder, arguments.has("--seeds") || arguments.has("--plan")};
-  (members.is_former ? advice::add_former_plan : advice::add_study)(members.campaign, options, plan);
+  advice::add_study(members.campaign, options, plan);
 }
 
 void revise_study(const Arguments& arguments, batch::Plan& plan) {
   auto study = advice::study_of(plan);
   if (!arguments.has("--rates") && !arguments.has("--lease")) return;
-  // A single fixed split has no study.
+  // A single scenario has no study.
   if (!study && arguments.has("--splits")) return;
   if (!study) throw BadInput(arguments.has("--rates") ? "--rates" : "--lease", say(kMembersNeeded));
   if (const auto rates = arguments.value("--rates")) advice::apply_rates(*rates, *study);
@@ -212,7 +142,7 @@ void revise_study(const Arguments& arguments, batch::Plan& plan) {
   plan.study = to_json(*study);
 }
 
-std::string preface(const MembersPlan& members, const batch::Plan& plan, Language language) {
+std::string preface(const MembersPlan& members, Language language) {
   const clusters::ModelledCluster& cluster = members.campaign.cluster.model;
   if (!advice::subject_of(members.campaign.cluster.system).rules().has_membership) return "";
   Rows head;
@@ -231,23 +161,7 @@ std::string preface(const MembersPlan& members, const batch::Plan& plan, Languag
     zones += fmt::format("{}{}: {}", zones.empty() ? "" : " · ", printable(zone.name),
                          cluster.set_text(zone.members));
   if (members.campaign.cluster.zones.size() > 1) row(kMembersZones, zones);
-  if (members.campaign.splits.empty()) return members_line(cluster, language) + table(head, 0) + "\n";
-  std::vector<std::string> assumed;
-  for (const UserText& text : cluster.assumed) assumed.push_back(text.in(language));
-  if (!says_stable_after(plan)) assumed.emplace_back(kMembersStableAfter.in(language));
-  for (const Text& text : {kMembersSettings, kMembersLease, kMembersApplications})
-    assumed.emplace_back(text.in(language));
-  assumed.push_back(format(language, kMembersReferee, cluster.members[cluster.oldest].name));
-  if (!roles.empty()) assumed.push_back(format(language, kMembersNoRole, roles.front()));
-  row(kMembersAssumed, fmt::format("{}", fmt::join(assumed, "; ")));
-  Rows splits;
-  for (const clusters::UsualSplit& split : members.campaign.splits) {
-    const std::string& about = split.about.in(language);
-    // Rows of the matrix have the Spanish name.
-    splits.push_back(
-        {split.name, what_of(split), language == Language::spanish ? split.spanish + ": " + about : about});
-  }
-  return members_line(cluster, language) + table(head, 0) + "\n" + table(splits, 0) + "\n";
+  return members_line(cluster, language) + table(head, 0) + "\n";
 }
 
 void write_scenarios(const batch::Plan& plan, const std::string& folder) {

@@ -1,7 +1,6 @@
 #pragma once
 // Turns the flags that describe a cluster into a plan for `batch` and `compare`.
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -22,20 +21,12 @@ bool describes_members(const Arguments& arguments);
 
 struct MembersPlan {
   advice::Campaign campaign;
-  /// The output is a results file of version 0.1.0, which keeps its plan.
-  bool is_former = false;
   /// The files of --config.
   std::optional<config::Settings> settings{};
 };
 
 /// Nothing without --members and --nodes. Throws BadInput.
 std::optional<MembersPlan> members_plan(const Arguments& arguments, const Terminal& terminal);
-
-/// Calls `prepare`. If the flags name a part that only the fixed splits have, such as their register, changes
-/// `members` to these splits and calls it again.
-batch::Prepared prepare_with_members(std::optional<MembersPlan>& members, const Arguments& arguments,
-                                     const Terminal& terminal,
-                                     const std::function<batch::Prepared()>& prepare);
 
 /// Adds the scenarios, as files in `folder` unless that is empty. Also adds the strategies, timeouts and
 /// seeds that the arguments leave open.
@@ -45,8 +36,8 @@ void add_members(const MembersPlan& members, const Arguments& arguments, const s
 /// Applies --rates and --lease, which need no new runs. Throws BadInput.
 void revise_study(const Arguments& arguments, batch::Plan& plan);
 
-/// Lists the members, and the fixed splits with their assumptions.
-std::string preface(const MembersPlan& members, const batch::Plan& plan, Language language);
+/// Lists the members, with their roles and zones.
+std::string preface(const MembersPlan& members, Language language);
 
 /// Writes the plan's scenarios to their paths in this folder, and creates it. Throws OutputError.
 void write_scenarios(const batch::Plan& plan, const std::string& folder);

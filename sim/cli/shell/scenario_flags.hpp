@@ -29,7 +29,7 @@ RunLimits limits_of(const Arguments& arguments);
 std::vector<std::string> given_overrides(const Overrides& overrides);
 
 /// The scenario made ready; its warnings go to standard error. Throws BadInput with all its errors. A path
-/// may name a usual split of a live cluster: "members.json#halves".
+/// may name a fault of a live cluster: "members.json#half-cut".
 std::shared_ptr<const Blueprint> load(const std::string& path, const Overrides& overrides,
                                       const RunLimits& limits, const Terminal& terminal);
 std::shared_ptr<const Blueprint> load(const ScenarioFile& file, const Overrides& overrides,

@@ -3,7 +3,9 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/batch/ranking.hpp"
@@ -16,7 +18,12 @@ constexpr Text kGoalPause{"a member pauses for {} (your longest pause)",
     kGoalCut{"{{part}} is cut off for {} (your longest cut)",
              "{{part}} queda aislada {} (su corte más largo)"},
     kRoleGoes{"all members with the role {} crash", "caen todos los miembros con el rol {}"};
+constexpr Text kRoleCut{"the members with the role {} are cut off", "los miembros con el rol {} quedan aislados"},
+    kHostCut{"the host {} is cut off", "la máquina {} queda aislada"},
+    kSubnetCut{"the network {}.0/24 is cut off", "la red {}.0/24 queda aislada"};
 constexpr std::size_t kMostRoles = 3;
+/// An assumption, equal to the rate of half-cut in faults.json.
+constexpr double kGroupCutsPerYear = 0.2;
 
 CatalogueEntry loss_of_roles(const std::vector<std::string>& roles, const Cluster& cluster) {
   CatalogueEntry entry;
@@ -70,6 +77,30 @@ void fit_shipped_faults(const Cluster& cluster, Catalogue& catalogue) {
       entry.fault.per_year = 0;
   if (cluster.expendable.empty())
     std::ranges::copy(role_faults(cluster), std::back_inserter(catalogue.entries));
+}
+
+std::vector<CatalogueEntry> group_cuts(const Cluster& cluster) {
+  std::map<std::string, CatalogueEntry> by_name;
+  const auto add = [&](std::string name, UserText title, NodeId member) {
+    // The name becomes a file's, and a dot ends it in the name of a scenario.
+    std::ranges::replace_if(name, [](char c) { return !is_letter(c) && !is_digit(c) && c != '_'; }, '-');
+    CatalogueEntry& entry = by_name[name];
+    entry.fault = {.name = name, .title = std::move(title), .kind = FaultKind::network, .is_clause = true};
+    entry.fault.per_year = kGroupCutsPerYear;
+    entry.steps = {Json{{"split", "{hit} | {rest}"}}};
+    insert(entry.victims, member);
+  };
+  for (const NodeId node : cluster.model.everybody()) {
+    const clusters::ModelledMember& member = cluster.model.members[node.index()];
+    for (const std::string& role : member.roles) add("role-" + role, say(kRoleCut, role), node);
+    add("host-" + member.address.host, say(kHostCut, printable(member.address.host)), node);
+    if (const auto subnet = clusters::subnet_of(member.address.host))
+      add("subnet-" + *subnet, say(kSubnetCut, *subnet), node);
+  }
+  std::vector<CatalogueEntry> entries;
+  for (auto& [name, entry] : by_name)
+    if (entry.victims.size() < cluster.size()) entries.push_back(std::move(entry));
+  return entries;
 }
 
 std::vector<std::string> lasting_roles(const Cluster& cluster) {

@@ -17,4 +17,8 @@ void fit_shipped_faults(const Cluster& cluster, Catalogue& catalogue);
 /// Up to three roles that have no member in common with the expendable roles, or with a large one.
 std::vector<std::string> lasting_roles(const Cluster& cluster);
 
+/// The cuts of each role, host and /24 network from the other members: "role-core", "host-db1",
+/// "subnet-10-0-1". Each side has clients.
+std::vector<CatalogueEntry> group_cuts(const Cluster& cluster);
+
 }  // namespace netsplit::advice

@@ -18,13 +18,11 @@
 namespace netsplit::advice {
 namespace {
 
-constexpr Text kNoSuchSplit{"these members have no split {}", "estos miembros no tienen el corte {}"};
+constexpr Text kNoSuchSplit{"this cluster has no fault {}", "este clúster no tiene el fallo {}"};
 constexpr Text kNoFaultFits{"none of these faults can happen in this cluster",
                             "ninguno de estos fallos puede darse en este clúster"};
 constexpr Text kNoFaultFitsHint{"check \"hits\" and \"least-members\", or add --zones",
                                 "revise \"hits\" y \"least-members\", o añada --zones"};
-constexpr Text kSplitsHaveOneSize{"a fixed split needs one size, not a range",
-                                  "un corte fijo necesita un solo tamaño, no un intervalo"};
 constexpr Text kOfMembers{"{0}{1} members", "{0}{1} miembros"};
 constexpr Text kOfSizes{"{} or {} members", "{} o {} miembros"},
     kInSomeZones{"{} in {} zones", "{} en {} zonas"};
@@ -83,10 +81,7 @@ Study describe_study(const Campaign& campaign) {
   study.goal = cluster.goal;
   study.restarts = cluster.restarts;
   study.lasting_roles = lasting_roles(cluster);
-  // The user who chooses the pause of 45 s wants to be safe in it.
-  const bool has_long_pause =
-      clusters::find_split(campaign.splits, "long-pause") != nullptr && !cluster.goal.contains(Demand::pause);
-  study.longest_pause = has_long_pause ? std::chrono::seconds{30} : cluster.longest_pause;
+  study.longest_pause = cluster.longest_pause;
   study.assumed = cluster.assumed;
   if (rules_of(study).takes(Field::lease_zone) && !cluster.lease_zone && cluster.zones.size() > 1)
     study.assumed.push_back(campaign.request.names.sentence(say(kLeaseOutside), Field::lease_zone));
@@ -95,10 +90,8 @@ Study describe_study(const Campaign& campaign) {
   return study;
 }
 
-/// A fixed split has one scenario, so it needs more seeds than a fault of the catalogue.
 std::uint64_t seeds_for(const Campaign& campaign) {
   const std::size_t members = campaign.cluster.size();
-  if (campaign.splits.size() == campaign.faults.size()) return std::clamp<std::size_t>(60 / members, 2, 20);
   return members <= 12 ? 3 : members <= 24 ? 2 : 1;
 }
 
@@ -116,9 +109,12 @@ TypedFields take_fields(std::string& name) {
   return typed;
 }
 
-/// The faults that can happen in the cluster, and whether each is tested whatever the user has chosen.
-std::vector<std::pair<PlacedFault, bool>> possible_faults(Catalogue catalogue, const Cluster& cluster,
-                                                          bool is_shipped) {
+/// When a fault is tested.
+enum class Tested : std::uint8_t { always, by_default, if_named };
+
+/// The faults that can happen in the cluster.
+std::vector<std::pair<PlacedFault, Tested>> possible_faults(Catalogue catalogue, const Cluster& cluster,
+                                                            bool is_shipped) {
   if (is_shipped) fit_shipped_faults(cluster, catalogue);
   std::vector<CatalogueEntry> required;
   if (subject_of(cluster.system).rules().has_resolver) required = goal_faults(cluster);
@@ -128,10 +124,20 @@ std::vector<std::pair<PlacedFault, bool>> possible_faults(Catalogue catalogue, c
   for (const CatalogueEntry& entry : required)
     if (std::ranges::count(catalogue.entries, entry.fault.name, name_of) == 0)
       catalogue.entries.push_back(entry);
-  std::vector<std::pair<PlacedFault, bool>> faults;
-  for (const CatalogueEntry& entry : catalogue.entries)
+  std::vector<std::pair<PlacedFault, Tested>> faults;
+  const auto add = [&](const CatalogueEntry& entry, Tested tested) {
     if (PlacedFault placed = place_fault(entry, cluster); !placed.trials.empty())
-      faults.emplace_back(std::move(placed), std::ranges::count(required, entry.fault.name, name_of) > 0);
+      faults.emplace_back(std::move(placed), tested);
+  };
+  for (const CatalogueEntry& entry : catalogue.entries) {
+    // Other discoveries are of interest only while that of the cluster is unknown.
+    const bool is_usual = !is_shipped || !entry.fault.is_aside || cluster.restarts.discovery.empty();
+    if (std::ranges::contains(required, entry.fault.name, name_of)) add(entry, Tested::always);
+    else add(entry, is_usual ? Tested::by_default : Tested::if_named);
+  }
+  if (subject_of(cluster.system).rules().has_resolver)
+    for (const CatalogueEntry& entry : group_cuts(cluster))
+      if (!std::ranges::contains(catalogue.entries, entry.fault.name, name_of)) add(entry, Tested::if_named);
   return faults;
 }
 
@@ -139,14 +145,13 @@ std::vector<std::pair<PlacedFault, bool>> possible_faults(Catalogue catalogue, c
 void add_smaller_sizes(const Catalogue& catalogue, Campaign& campaign) {
   const std::vector<ClusterRequest> sizes = requests_by_size(campaign.request);
   if (sizes.size() == 1) return;
-  if (!campaign.splits.empty()) throw BadInput("--splits", say(kSplitsHaveOneSize));
   for (PlacedFault& placed : campaign.faults) {
     placed.trials.clear();
     placed.fault.per_year = 0;
   }
   for (const ClusterRequest& request : sizes) {
     const Cluster cluster = read_cluster(request);
-    for (auto& [own, is_required] : possible_faults(catalogue, cluster, request.faults.empty())) {
+    for (auto& [own, tested] : possible_faults(catalogue, cluster, request.faults.empty())) {
       const auto all = std::ranges::find(campaign.faults, own.fault.name,
                                          [](const PlacedFault& placed) { return placed.fault.name; });
       if (all == campaign.faults.end()) continue;
@@ -173,28 +178,15 @@ Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
   const bool is_shipped = request.faults.empty();
   Campaign campaign{request, cluster, catalogue.times};
   std::vector<std::string> known;
-  for (auto& [placed, is_required] : possible_faults(catalogue, cluster, is_shipped)) {
+  for (auto& [placed, tested] : possible_faults(catalogue, cluster, is_shipped)) {
     known.push_back(placed.fault.name);
-    // Other discoveries are of interest only while that of the cluster is unknown.
-    const bool is_usual = !is_shipped || !placed.fault.is_aside || cluster.restarts.discovery.empty();
-    if (is_required || (names.empty() ? is_usual : std::ranges::count(names, placed.fault.name) > 0))
+    const bool is_chosen = names.empty() ? tested == Tested::by_default : std::ranges::contains(names, placed.fault.name);
+    if (tested == Tested::always || is_chosen)
       campaign.faults.push_back(std::move(placed));
   }
-  const std::vector<clusters::UsualSplit> splits = subject_of(cluster.system).fixed_splits(cluster);
-  for (const std::string& name : names) {
-    if (std::ranges::count(known, name) > 0 || clusters::find_split(campaign.splits, name) != nullptr)
-      continue;
-    const clusters::UsualSplit* const split = clusters::find_split(splits, name);
-    if (split == nullptr) {
-      for (const clusters::UsualSplit& other : splits) {
-        known.push_back(other.name);
-        known.insert(known.end(), other.other_names.begin(), other.other_names.end());
-      }
+  for (const std::string& name : names)
+    if (!std::ranges::contains(known, name))
       throw BadInput("--splits", say(kNoSuchSplit, shown(name)), names_of_faults(name, known));
-    }
-    campaign.splits.push_back(*split);
-    campaign.faults.push_back(place_fault(*split, cluster));
-  }
   if (campaign.faults.empty()) throw BadInput("--faults", say(kNoFaultFits), say(kNoFaultFitsHint));
   add_smaller_sizes(catalogue, campaign);
   return campaign;
@@ -222,10 +214,6 @@ void add_scenarios(const Campaign& campaign, const StudyOptions& options, batch:
 void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
   const Cluster& cluster = campaign.cluster;
   Study study = describe_study(campaign);
-  // The length of a fixed split suits only the default timeouts.
-  if (!campaign.splits.empty() &&
-      plan.sets.size() + plan.axes.size() > (mentions(plan, kStrategyParameter) ? 1U : 0U))
-    plan.sets.insert(plan.sets.begin(), "/settle=true");
   add_scenarios(campaign, options, plan);
   subject_of(study.system).add_axes(cluster, study, plan);
   if (plan.scenarios.size() == 1 && !options.is_for_review) return;
@@ -271,9 +259,7 @@ std::optional<Json> named_scenario(const std::string& path, bool has_display_nam
   name.erase(0, hash + 1);
   const std::string fault = name.substr(0, name.find('.'));
   Campaign campaign = campaign_for(request, read_cluster(request), {fault});
-  // A fixed split comes last, and may have another name.
-  if (campaign.splits.empty())
-    std::erase_if(campaign.faults, [&](const PlacedFault& placed) { return placed.fault.name != fault; });
+  std::erase_if(campaign.faults, [&](const PlacedFault& placed) { return placed.fault.name != fault; });
   std::vector<std::string> known;
   for (const TrialScenario& one : campaign.faults.back().trials) {
     // "pause" and "pause.other" name the first scenario that begins so.

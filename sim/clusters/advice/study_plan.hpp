@@ -16,11 +16,9 @@ struct Campaign {
   Cluster cluster;
   RepairTimes times{};
   std::vector<PlacedFault> faults{};
-  /// Those among the faults that are fixed splits.
-  std::vector<clusters::UsualSplit> splits{};
 };
 
-/// `names` are faults of the catalogue or fixed splits. No names choose the whole catalogue. Throws BadInput.
+/// `names` are faults of the catalogue, or those of group_cuts(). No names choose the whole catalogue. Throws BadInput.
 Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
                       const std::vector<std::string>& names);
 
@@ -45,11 +43,7 @@ void add_study(const Campaign& campaign, const StudyOptions& options, batch::Pla
 void add_present_settings(const std::vector<std::string>& sets, const std::vector<std::string>& kept,
                           batch::Plan& plan);
 
-/// Adds the scenarios and strategies as version 0.1.0 did, so that its batches continue. That version had
-/// only Akka and Pekko, so akka/ defines it.
-void add_former_plan(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
-
-/// Returns the scenario for "members.json#halves" or "cluster#crash.oldest&nodes=9". Nothing for any other
+/// Returns the scenario for "members.json#half-cut" or "cluster#crash.oldest&nodes=9". Nothing for any other
 /// path, and if such a file exists. Throws BadInput. Display names are for pictures: the title of its fault,
 /// and "Kubernetes".
 std::optional<Json> named_scenario(const std::string& path, bool has_display_names = false);

@@ -11,7 +11,6 @@
 #include "sim/clusters/advice/outcomes.hpp"
 #include "sim/clusters/advice/placements.hpp"
 #include "sim/clusters/config/procedure.hpp"
-#include "sim/clusters/usual_splits.hpp"
 #include "sim/report/measures/run_ending.hpp"
 
 namespace netsplit::advice {
@@ -167,8 +166,6 @@ class Subject {
   virtual std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const = 0;
   virtual HealthyCluster healthy(const CatalogueEntry& entry, const Cluster& cluster,
                                  const Placement& placement) const = 0;
-  /// The splits that --splits can name beside the catalogue.
-  virtual std::vector<clusters::UsualSplit> fixed_splits(const Cluster& cluster) const;
 
   /// Adds the axes of the competing settings, unless the plan sets them. Requires the plan's scenarios.
   virtual void add_axes(const Cluster& cluster, Study& study, batch::Plan& plan) const = 0;

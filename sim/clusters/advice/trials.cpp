@@ -184,14 +184,6 @@ Fault fault_in(const CatalogueEntry& entry, const Cluster& cluster) {
   return fault;
 }
 
-/// Fixed splits, and the shipped faults that they resemble. All others resemble half-cut.
-constexpr std::pair<std::string_view, std::string_view> kSimilarFaults[] = {
-    {"one-crashes", "crash"},       {"oldest-crashes", "crash"},    {"half-crash", "majority-crash"},
-    {"zone-dies", "zone-crash"},    {"short-pause", "pause"},       {"long-pause", "stall"},
-    {"oldest-alone", "member-cut"}, {"lowest-alone", "member-cut"}, {"thirds", "three-sides"},
-    {"one-way", "cannot-send"},     {"bridge", "zone-link"},        {"indirect-pair", "member-link"},
-    {"flapping", "flaps"}};
-
 }  // namespace
 
 PlacedFault place_fault(const CatalogueEntry& entry, const Cluster& cluster) {
@@ -203,26 +195,6 @@ PlacedFault place_fault(const CatalogueEntry& entry, const Cluster& cluster) {
       placed.fault.longest = writer.longest();
     }
   return placed;
-}
-
-PlacedFault place_fault(const clusters::UsualSplit& split, const Cluster& cluster) {
-  std::string_view similar = "half-cut";
-  for (const auto& [name, fault] : kSimilarFaults)
-    if (name == split.name) similar = fault;
-  // Without zones, that split crashes the larger half.
-  if (similar == "zone-crash" && cluster.zones.size() == 1) similar = "majority-crash";
-  Fault fault;
-  for (const CatalogueEntry& entry : read_catalogue("", cluster.system).entries)
-    if (entry.fault.name == similar) fault = fault_in(entry, cluster);
-  fault.name = split.name;
-  fault.title = {split.name, split.spanish};
-  fault.is_clause = false;
-  const bool hits_oldest = split.name.starts_with("oldest-") || split.name == "long-pause";
-  if (hits_oldest || split.name == "lowest-alone") fault.per_year /= static_cast<double>(cluster.size());
-  // These partitions have clients on each side.
-  if (!hits_oldest) fault.cuts_off = CutOff::nobody;
-  return {fault,
-          {{split.name, {FaultIndex{}, split.name, 1, cluster.size(), 1, hits_oldest}, split.scenario}}};
 }
 
 std::string longer_by(const Json& scenario, Duration more) {

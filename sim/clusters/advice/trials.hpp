@@ -6,7 +6,6 @@
 
 #include "sim/clusters/advice/catalogue.hpp"
 #include "sim/clusters/advice/cluster.hpp"
-#include "sim/clusters/usual_splits.hpp"
 
 namespace netsplit::advice {
 
@@ -14,7 +13,7 @@ namespace netsplit::advice {
 inline constexpr Duration kSpareTime = std::chrono::seconds{10};
 
 struct TrialScenario {
-  /// "crash.oldest", "pause.other.3", "halves".
+  /// "crash.oldest", "pause.other.3".
   std::string name;
   Trial trial;
   Json scenario;
@@ -30,9 +29,6 @@ struct PlacedFault {
 };
 
 PlacedFault place_fault(const CatalogueEntry& entry, const Cluster& cluster);
-
-/// The same for a fixed split. It has one scenario, and the rate of the most similar shipped fault.
-PlacedFault place_fault(const clusters::UsualSplit& split, const Cluster& cluster);
 
 /// Returns the value of --set that lengthens a trial's scenario.
 std::string longer_by(const Json& scenario, Duration more);

@@ -88,7 +88,7 @@ ShortHunt::ShortHunt(const advice::Campaign& campaign, const Registry& registry,
   advice::ClusterRequest request = campaign.request;
   request.faults.clear();
   batch::Plan plan;
-  advice::add_former_plan(advice::campaign_for(request, campaign.cluster, {"crash"}), {}, plan);
+  advice::add_scenarios(advice::campaign_for(request, campaign.cluster, {"crash"}), {}, plan);
   path_ = plan.scenarios.front().path;
   tree_ = json_or_text(plan.scenarios.front().text);
   tree_["timeline"].items().pop_back();

@@ -291,8 +291,7 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
                          {},
                          Statistic::mean,
                          {metric.name, metric.type, metric.unit, always_known, better, owned(metric.help),
-                          metric.spanish, metric.harm, meaning,
-                          metric.at_end_only() && metric.role == MetricRole::anomalies && !is_asked()}});
+                          metric.spanish, metric.harm, meaning}});
       continue;
     }
     const bool is_of_network = metric.kind == MetricInfo::Kind::measure &&

@@ -27,13 +27,13 @@ std::string line_after(const std::string& text, const std::string& beginning) {
 
 TEST_CASE("compare --members shows who they are, what is done to them, and a matrix of all strategies",
           "[slow]") {
-  const Ended ended = call({"compare", "--members", kAnswer, "--splits", "minority-lowest,crash",
+  const Ended ended = call({"compare", "--members", kAnswer, "--splits", "role-edge,crash",
                             "--strategies", "all", "--seeds", "1..1", "-q", "--details"});
   INFO(ended.err);
   CHECK(ended.code == 0);
   CHECK(begins(ended.out,
                "5 members: a b c d e. Oldest: a. Lowest address: a.\nroles    core a..c · edge d, e\n"));
-  CHECK(has(ended.out, "\nminority-lowest  2|3  a, b | c..e"));
+  CHECK(has(unwrapped(ended.out), "role-edge"));
   CHECK(has(unwrapped(ended.out),
             "unreachable now, but treated as reachable until the partition: c:7355, d:7355, e:7355"));
   CHECK(has(unwrapped(ended.out), "keep-referee a"));
@@ -45,7 +45,7 @@ TEST_CASE("compare --members shows who they are, what is done to them, and a mat
 TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the splits and strategies") {
   Calling piped;
   piped.input = text_of(kAnswer);
-  const Ended ended = call({"compare", "--members", "-", "--splits", "bridge, oldest-crashes", "--strategies",
+  const Ended ended = call({"compare", "--members", "-", "--splits", "role-edge, host-a", "--strategies",
                             "keep-oldest,keep-referee", "--seeds", "1..2", "--lang", "es", "-q", "--details"},
                            piped);
   INFO(ended.err);
@@ -54,46 +54,33 @@ TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the
   CHECK(has(ended.out, "\nSupuestos:\n"));
   CHECK(has(ended.out, "\n2 fallos, "));
   CHECK(has(ended.out, "\n8 ejecuciones en "));
-  CHECK_FALSE(has(ended.out, "half-crash"));
+  CHECK_FALSE(has(ended.out, "majority-crash"));
   CHECK_FALSE(has(ended.out, "down-all"));
   CHECK(has(ended.out, "stable-after = 20s"));
-  const Ended varied = call({"compare", "--members", kAnswer, "--splits", "zone-dies", "--strategies",
+  const Ended varied = call({"compare", "--members", kAnswer, "--splits", "crash", "--strategies",
                              "keep-majority", "--over", "stable-after=7s,10s", "--seeds", "1..1", "-q"});
   CHECK_FALSE(has(varied.out, "stable-after = 20s"));
-  const Ended alone = call({"compare", "--members", kAnswer, "--splits", "oldest-alone,thirds",
+  const Ended alone = call({"compare", "--members", kAnswer, "--splits", "member-cut,three-sides",
                             "--strategies", "none", "--seeds", "1..1", "-q", "--details"});
   CHECK(has(alone.out, "needs an operator"));
-}
-
-TEST_CASE("a split that divides as a role does has both names, and is run once") {
-  const Ended ended =
-      call({"compare", "--members", kAnswer, "--splits", "role-core,minority-highest", "--strategies",
-            "keep-majority,keep-majority(role=role core)", "--seeds", "1..1", "-q", "--details"});
-  INFO(ended.err);
-  CHECK(ended.code == 0);
-  CHECK(has(ended.out, "\nminority-highest  2|3  d, e | a..c "));
-  CHECK(has(ended.out, "those with the role core against the others"));
-  // One scenario has a table, not a matrix.
-  CHECK_FALSE(has(ended.out, "~: differs by seed"));
-  CHECK(has(ended.out, "\n2 runs in "));
 }
 
 TEST_CASE("compare --members --out writes scenarios that run to the fingerprints of the table") {
   const Folder folder;
   const std::string out = folder / "o";
-  const Ended compared = call({"compare", "--members", kAnswer, "--splits", "halves,oldest-alone,long-pause",
+  const Ended compared = call({"compare", "--members", kAnswer, "--splits", "zone-cut,host-a,role-edge",
                                "--strategies", "keep-oldest", "--seeds", "3..3", "--out", out, "-q"});
-  // Five have no halves.
+  // These members are in one zone.
   CHECK(compared.code == 2);
-  CHECK(has(compared.err, "these members have no split \"halves\""));
+  CHECK(has(compared.err, "this cluster has no fault \"zone-cut\""));
   CHECK_FALSE(std::filesystem::exists(out));
   const std::string results = folder / "r.sqlite";
   const Ended again =
-      call({"compare", "--members", kAnswer, "--splits", "oldest-alone,long-pause", "--strategies",
+      call({"compare", "--members", kAnswer, "--splits", "host-a,role-edge", "--strategies",
             "keep-oldest,auto-down", "--seeds", "3..3", "--out", out, "-q", "--details"});
   INFO(again.err);
   REQUIRE(again.code == 0);
-  for (const char* split : {"oldest-alone", "long-pause"}) {
+  for (const char* split : {"host-a.oldest", "role-edge.other"}) {
     const std::string path = out + "/splits/" + split + ".json";
     const std::vector<std::string> settings = {"--seed", "3", "--set", "split-brain.strategy=keep-oldest"};
     std::vector<std::string> of_file = {"run", path}, by_name = {"run", kAnswer + "#" + split};
@@ -106,7 +93,7 @@ TEST_CASE("compare --members --out writes scenarios that run to the fingerprints
   }
   // The plan names them, and makes the same matrix.
   const std::string plan = text_of(out + "/plan.json");
-  CHECK(has(plan, out + "/splits/long-pause.json"));
+  CHECK(has(plan, out + "/splits/role-edge.other.json"));
   const Ended planned = call({"compare", "--plan", out + "/plan.json", "-q", "--details"});
   CHECK(planned.code == 0);
   const auto matrix = [](const std::string& text) {
@@ -121,15 +108,15 @@ TEST_CASE("compare --members --out writes scenarios that run to the fingerprints
 TEST_CASE("batch --members keeps results that can be shown, and their commands lead to the runs") {
   const Folder folder;
   const std::string results = folder / "r.sqlite";
-  const Ended batch = call({"batch", "--members", kAnswer, "--splits", "long-pause", "--strategies",
+  const Ended batch = call({"batch", "--members", kAnswer, "--splits", "role-edge", "--strategies",
                             "keep-majority,keep-oldest", "--seeds", "1..2", "-o", results, "-q"});
   INFO(batch.err);
   REQUIRE(batch.code == 0);
   const Ended shown = call({"compare", results, "--details"});
   REQUIRE(shown.code == 0);
   CHECK(has(shown.out, "Worst value of "));
-  CHECK(has(shown.out, "run '" + kAnswer + "#long-pause' --seed "));
-  CHECK(call({"run", kAnswer + "#long-pause", "--seed", "2"}).code <= 1);
+  CHECK(has(shown.out, "run '" + kAnswer + "#role-edge.other' --seed "));
+  CHECK(call({"run", kAnswer + "#role-edge.other", "--seed", "2"}).code <= 1);
 }
 
 TEST_CASE("compare --members refuses what it cannot use, and prints nothing") {
@@ -149,8 +136,8 @@ TEST_CASE("compare --members refuses what it cannot use, and prints nothing") {
   refused({"compare", "--members",
            folder.file("u.json", R"({"selfNode": "a://s@a:1", "members": [{"node": "a://s@a:1"}]})")},
           "there is nothing to divide: only 1 of the members takes part");
-  refused({"compare", "--members", kAnswer, "--splits", "oldest-alon"}, "Did you mean oldest-alone?");
-  refused({"compare", "scenarios/arena/3-2.json", "--splits", "halves"}, "--members");
-  refused({"run", kAnswer + "#bridg"}, "Did you mean bridge?");
-  refused({"run", folder / "none.json#bridge"}, "none.json");
+  refused({"compare", "--members", kAnswer, "--splits", "role-edg"}, "Did you mean role-edge?");
+  refused({"compare", "scenarios/arena/3-2.json", "--splits", "half-cut"}, "--members");
+  refused({"run", kAnswer + "#flap"}, "Did you mean flaps?");
+  refused({"run", folder / "none.json#flaps"}, "none.json");
 }

@@ -34,7 +34,7 @@ TEST_CASE("no output replaces what a verb reads") {
   const std::string scenario = folder.file("small.json", small_scenario());
   const std::string entries = folder.file("entries.json", "[]");
   const std::string members = text_of(source_dir() + "/docs/examples/members/a.json");
-  folder.file("splits/bridge.json", members);
+  folder.file("splits/flaps.oldest.1.json", members);
   std::filesystem::create_symlink("small.json", folder / "link.json");
   folder.file("scenarios/s.json", small_scenario());
   folder.file("out/plan.json", small_scenario());
@@ -51,7 +51,7 @@ TEST_CASE("no output replaces what a verb reads") {
       "batch small.json -o small.json --force",
       "compare small.json -o small.json --seeds 1..2",
       "compare out/plan.json --out out --seeds 1..2",
-      "compare --members splits/bridge.json --splits bridge --out . --seeds 1..2",
+      "compare --members splits/flaps.oldest.1.json --splits flaps --out . --seeds 1..2",
   };
   for (const std::string& command : commands) {
     INFO(command);
@@ -61,7 +61,7 @@ TEST_CASE("no output replaces what a verb reads") {
     CHECK(text_of(entries) == "[]");
     CHECK(text_of(folder / "scenarios/s.json") == small_scenario());
     CHECK(text_of(folder / "out/plan.json") == small_scenario());
-    CHECK(text_of(folder / "splits/bridge.json") == members);
+    CHECK(text_of(folder / "splits/flaps.oldest.1.json") == members);
   }
 }
 

@@ -15,9 +15,6 @@ class Akka final : public Subject {
   std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override {
     return placements_of(entry, cluster);
   }
-  std::vector<clusters::UsualSplit> fixed_splits(const Cluster& cluster) const override {
-    return clusters::usual_splits(cluster.model);
-  }
   UserText ending(const Outcome& outcome, const Study& study) const override;
   UserText consequence(const Outcome& outcome, bool is_certain, const Study& study) const override;
   UserText harm(const Outcome& outcome, const Study& study) const override;

@@ -8,7 +8,7 @@
 #include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/trials.hpp"
 #include "sim/clusters/config/discovery.hpp"
-#include "sim/clusters/split_scenario.hpp"
+#include "sim/clusters/forming_cluster.hpp"
 
 namespace netsplit::advice {
 namespace {

@@ -125,11 +125,6 @@ void add_strategies(const Cluster& cluster, const std::vector<std::string>& unle
 
 }  // namespace
 
-void add_former_plan(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
-  add_scenarios(campaign, options, plan);
-  add_strategies(campaign.cluster, {"all"}, plan);
-}
-
 /// These are estimates. Only the runs decide.
 std::vector<std::int64_t> stable_after_seconds(const Cluster& cluster) {
   const auto least_for = [](std::size_t members) {

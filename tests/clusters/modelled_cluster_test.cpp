@@ -5,11 +5,10 @@
 #include <algorithm>
 #include <map>
 #include <memory>
-#include <set>
 #include <string>
 #include <vector>
 
-#include "sim/clusters/usual_splits.hpp"
+#include "sim/clusters/advice/study_plan.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/run/simulation.hpp"
@@ -74,27 +73,21 @@ std::string refusal(const MembersAnswer& answer) {
   return problems.to_text(Language::english);
 }
 
-const UsualSplit& named(const std::vector<UsualSplit>& splits, const std::string& name) {
-  const auto found =
-      std::find_if(splits.begin(), splits.end(), [&](const UsualSplit& s) { return s.name == name; });
-  INFO(name);
-  REQUIRE(found != splits.end());
-  return *found;
+/// The first scenario of a fault.
+Json scenario_of(const ModelledCluster& model, const std::string& fault) {
+  const advice::Cluster cluster{.model = model, .zones = {{"1", model.everybody()}}};
+  return advice::campaign_for({}, cluster, {fault}).faults.back().trials.front().scenario;
 }
 
-bool has_split(const std::vector<UsualSplit>& splits, const std::string& name) {
-  return std::any_of(splits.begin(), splits.end(), [&](const UsualSplit& s) { return s.name == name; });
-}
-
-std::unique_ptr<Simulation> begun(const UsualSplit& split, const std::vector<std::string>& sets = {}) {
+std::unique_ptr<Simulation> begun(const Json& scenario, const std::vector<std::string>& sets = {}) {
   Problems problems;
   Overrides overrides;
   overrides.sets = sets;
   // As text and back: what is written is what is run.
-  const std::string text = to_pretty_json(split.scenario);
-  const auto json = read_json(text, split.name, problems);
+  const std::string text = to_pretty_json(scenario);
+  const auto json = read_json(text, "fault.json", problems);
   REQUIRE(json);
-  const auto blueprint = ScenarioFile(split.name, *json).blueprint(make_registry(), overrides, {}, problems);
+  const auto blueprint = ScenarioFile("fault.json", *json).blueprint(make_registry(), overrides, {}, problems);
   INFO(text);
   INFO(problems.to_text(Language::english));
   REQUIRE(blueprint);
@@ -102,8 +95,8 @@ std::unique_ptr<Simulation> begun(const UsualSplit& split, const std::vector<std
   return std::make_unique<Simulation>(blueprint);
 }
 
-std::unique_ptr<Simulation> ended(const UsualSplit& split, const std::vector<std::string>& sets = {}) {
-  auto simulation = begun(split, sets);
+std::unique_ptr<Simulation> ended(const Json& scenario, const std::vector<std::string>& sets = {}) {
+  auto simulation = begun(scenario, sets);
   simulation->run();
   return simulation;
 }
@@ -129,7 +122,7 @@ TEST_CASE("nodes have the order of addresses, and the oldest is who the answer s
     CHECK(cluster.members[3].address.host == "10.0.0.9");
     CHECK(cluster.members[cluster.oldest].address.host ==
           parse_address(members[static_cast<std::size_t>(oldest)].address)->host);
-    const auto simulation = begun(named(usual_splits(cluster), "halves"));
+    const auto simulation = begun(scenario_of(cluster, "half-cut"));
     simulation->run(~std::uint64_t{0}, SimTime{} + seconds(29));
     for (std::uint32_t i = 0; i < 4; ++i) {
       const ClusterMembership* m = membership_of(*simulation, NodeId{i});
@@ -149,10 +142,8 @@ TEST_CASE("the oldest of each role comes up before the others that have it") {
   // e before d; c before e.
   const ModelledCluster cluster = modelled(members_answer(members, 2, {{"core", 2}, {"edge", 4}}));
   CHECK(cluster.telling_roles() == std::vector<std::string>{"core", "edge"});
-  const auto splits = usual_splits(cluster);
-  CHECK(find_split(splits, "role-core") != nullptr);
-  CHECK(find_split(splits, "role-none") == nullptr);
-  const auto simulation = begun(splits.front());
+  CHECK_THROWS_AS(scenario_of(cluster, "role-none"), BadInput);
+  const auto simulation = begun(scenario_of(cluster, "role-core"));
   simulation->run(~std::uint64_t{0}, SimTime{} + seconds(29));
   const ClusterMembership* m = membership_of(*simulation, NodeId{0});
   REQUIRE(m != nullptr);
@@ -163,43 +154,14 @@ TEST_CASE("the oldest of each role comes up before the others that have it") {
   CHECK(ages[4] < ages[3]);
 }
 
-TEST_CASE("every split of clusters of any size reads without a problem and runs to its end", "[slow]") {
-  for (const std::size_t size : {2U, 3U, 4U, 5U, 7U, 9U}) {
-    std::vector<Live> members;
-    for (std::size_t i = 0; i < size; ++i)
-      members.push_back({.address = fmt::format("10.0.{}.{}:2552", i % 2, 100 + i)});
-    members[size - 1].roles = {"edge"};
-    const ModelledCluster cluster = modelled(members_answer(members, static_cast<int>(size) / 2));
-    const auto splits = usual_splits(cluster);
-    CHECK(splits.size() >= 7);
-    std::set<std::string> names;
-    for (const UsualSplit& split : splits) {
-      INFO(split.name);
-      CHECK(names.insert(split.name).second);
-      const auto simulation = ended(split);
-      CHECK(simulation->state() == Simulation::State::finished);
-      // Nothing is vacuous: the fault met something.
-      for (const Receipt& receipt : simulation->receipts()) CHECK(receipt.touched());
-    }
-    CHECK(has_split(splits, "halves") == (size % 2 == 0));
-    CHECK(has_split(splits, "bridge") == (size >= 3));
-    CHECK(has_split(splits, "indirect-pair") == (size >= 4));
-    // One of the subnets against the other is one split, whichever of them names it.
-    const auto tells = [](const UsualSplit& split) {
-      return split.about.en.find("the members in 10.0.0.0/24 against") != std::string::npos;
-    };
-    CHECK(std::count_if(splits.begin(), splits.end(), tells) == (size > 2 ? 1 : 0));
-  }
-}
-
-TEST_CASE("a whole zone dies: the largest subnet, or the larger half where all are in one") {
-  const auto zone = [](std::initializer_list<const char*> addresses) {
-    return named(usual_splits(modelled(members_answer(of_addresses(addresses), 0))), "zone-dies");
-  };
-  const UsualSplit subnet = zone({"10.0.1.1:1", "10.0.2.1:1", "10.0.2.2:1", "10.0.3.1:1"});
-  CHECK(subnet.what == "b, c");
-  CHECK(subnet.about.en == "all members in 10.0.2.0/24 crash together and do not restart");
-  CHECK(zone({"a:1", "b:1", "c:1", "d:1", "e:1"}).what == "a..c");
+TEST_CASE("a host or a subnet is cut off with all its members, unless it has the whole cluster") {
+  const auto addresses = of_addresses({"10.0.1.1:1", "10.0.1.1:2", "10.0.1.2:1", "10.0.2.1:1", "10.0.2.2:1"});
+  const ModelledCluster cluster = modelled(members_answer(addresses, 0));
+  CHECK(up_of(*ended(scenario_of(cluster, "host-10-0-1-1")), cluster) == "cde");
+  CHECK(up_of(*ended(scenario_of(cluster, "subnet-10-0-1")), cluster) == "abc");
+  CHECK(up_of(*ended(scenario_of(cluster, "subnet-10-0-2")), cluster) == "abc");
+  const ModelledCluster one_subnet = modelled(members_answer(of_addresses({"10.0.1.1:1", "10.0.1.2:1"}), 0));
+  CHECK_THROWS_AS(scenario_of(one_subnet, "subnet-10-0-1"), BadInput);
 }
 
 TEST_CASE("fifty members form their cluster before the split") {
@@ -208,9 +170,7 @@ TEST_CASE("fifty members form their cluster before the split") {
   const ModelledCluster cluster = modelled(members_answer(members, 30));
   CHECK(cluster.members[0].name == "n01");
   CHECK(cluster.needs_legend);
-  const UsualSplit split = named(usual_splits(cluster), "halves");
-  CHECK(split.what == "n01..n25 | n26..n50");
-  const auto simulation = begun(split);
+  const auto simulation = begun(scenario_of(cluster, "half-cut"));
   simulation->run(~std::uint64_t{0}, SimTime{} + seconds(29));
   for (const std::uint32_t node : {0U, 30U, 49U}) {
     const ClusterMembership* m = membership_of(*simulation, NodeId{node});
@@ -221,8 +181,10 @@ TEST_CASE("fifty members form their cluster before the split") {
 }
 
 TEST_CASE("the strategies rule on a live cluster's halves as their rules say") {
-  const ModelledCluster cluster = modelled(members_answer(of_addresses({"a:1", "b:1", "c:1", "d:1"}), 3));
-  const UsualSplit halves = named(usual_splits(cluster), "halves");
+  std::vector<Live> members = of_addresses({"a:1", "b:1", "c:1", "d:1"});
+  members[0].roles = members[1].roles = {"west"};
+  const ModelledCluster cluster = modelled(members_answer(members, 3));
+  const Json halves = scenario_of(cluster, "role-west");
   const auto left = [&](const char* strategy) {
     return up_of(*ended(halves, {std::string("split-brain.strategy=") + strategy}), cluster);
   };
@@ -239,7 +201,7 @@ TEST_CASE("a strategy can be told to count the members of a role") {
   members[0].roles = members[1].roles = {"core"};
   const ModelledCluster cluster = modelled(members_answer(members, 0));
   // {a, b} is the minority of all and the whole of the core.
-  const UsualSplit split = named(usual_splits(cluster), "minority-lowest");
+  const Json split = scenario_of(cluster, "role-core");
   CHECK(up_of(*ended(split, {"split-brain.strategy=keep-majority"}), cluster) == "cde");
   CHECK(up_of(*ended(split, {"split-brain.strategy=keep-majority(role=role core)"}), cluster) == "ab");
 }
@@ -267,10 +229,8 @@ TEST_CASE("hosts and roles that are words of scenarios do not stand in them") {
     members[0].roles = {"core", host};
     const ModelledCluster cluster = modelled(members_answer(members, 0));
     CHECK(cluster.needs_legend);
-    const auto splits = usual_splits(cluster);
     CHECK(cluster.telling_roles() == std::vector<std::string>{"core"});
-    CHECK(find_split(splits, "role-core") != nullptr);
-    CHECK(begun(splits.front())->blueprint().scenario.node_names.front() == "a");
+    CHECK(begun(scenario_of(cluster, "role-core"))->blueprint().scenario.node_names.front() == "a");
   }
 }
 
