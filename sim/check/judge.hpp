@@ -37,8 +37,7 @@ struct Judgement {
   Verdict verdict = Verdict::not_reached;
   Unreached unreached = Unreached::never_began;
   FaultId fault = kNoFault;
-  /// It held, or it failed and was meant to. If it was not reached, this is true only for
-  /// Unreached::nothing_succeeded, so that such a run keeps the exit code of earlier releases.
+  /// It held, or it failed and was meant to. False if it was not reached.
   bool as_stated = false;
   /// Earned, and to be earned.
   std::int64_t points = 0, of = 0;
@@ -52,9 +51,6 @@ struct Judgement {
   /// The metrics whose inclusive metric (MetricInfo::part_of) was larger when the window closed, with its
   /// value.
   std::vector<std::pair<std::size_t, std::int64_t>> undercounts{};
-
-  /// It was tested, and is as stated.
-  bool is_confirmed() const { return as_stated && verdict != Verdict::not_reached; }
 
   /// From the opening of the window to the decision.
   std::optional<Duration> took() const {

@@ -234,13 +234,13 @@ void Judge::judge_in_the_end(std::size_t e, SimTime end) {
     }
   }
   j.of = expectation.points;
-  j.as_stated = j.verdict == (expectation.meant_to_fail ? Verdict::failed : Verdict::held);
   if (j.verdict == Verdict::held &&
       checks_empty_history(plan_->watches[expectation.watch].claim, measured_)) {
     j.verdict = Verdict::not_reached;
     j.unreached = Unreached::nothing_succeeded;
   }
-  j.points = j.is_confirmed() ? expectation.points : 0;
+  j.as_stated = j.verdict == (expectation.meant_to_fail ? Verdict::failed : Verdict::held);
+  j.points = j.as_stated ? expectation.points : 0;
 }
 
 /// The first fault that this expectation is to stand up to and that did nothing, or kNoFault.

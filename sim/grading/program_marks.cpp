@@ -35,7 +35,7 @@ Json judge_program(const course::Exercise& exercise, const std::string& command)
     Simulation simulation(course::prepare(run));
     course::play(simulation);
     for (std::size_t e = 0; e < stated.size(); ++e)
-      failures[e] += simulation.judge().judgements()[e].is_confirmed() ? 0 : 1;
+      failures[e] += simulation.judge().judgements()[e].as_stated ? 0 : 1;
   }
   if (!programs::unused_programs(run.programs).empty()) throw BadInput("", say(kProgramUnused));
   std::int64_t earned = 0, all = 0;

@@ -103,7 +103,7 @@ class ExpectationTable {
   void row(const RunReport::Expected& e) {
     const Judgement& j = e.judgement;
     page_.begin("  ");
-    page_.add(pad_right(sign_of(e), sign_width_), j.is_confirmed() ? Ink::green : Ink::red);
+    page_.add(pad_right(sign_of(e), sign_width_), j.as_stated ? Ink::green : Ink::red);
     page_.add(fmt::format("{:>3}  ", e.number));
     const std::size_t column = page_.width();
     const std::string measured = measured_of(e);

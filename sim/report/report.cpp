@@ -173,7 +173,7 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
 
 std::size_t RunReport::confirmed() const {
   return static_cast<std::size_t>(
-      std::ranges::count_if(expected, [](const Expected& e) { return e.judgement.is_confirmed(); }));
+      std::ranges::count_if(expected, [](const Expected& e) { return e.judgement.as_stated; }));
 }
 
 std::size_t RunReport::as_stated() const {

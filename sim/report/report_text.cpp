@@ -40,7 +40,7 @@ RunReport without_support(RunReport report) {
   // Without a step, a later event of the store may be the cause of a failure.
   const SimTime until = std::min(begin, kStart + kStartOfSupport);
   std::erase_if(report.happened, [&](const auto& h) { return h.is_supporting && h.time < until; });
-  std::erase_if(report.expected, [](const auto& e) { return e.is_supporting && e.judgement.is_confirmed(); });
+  std::erase_if(report.expected, [](const auto& e) { return e.is_supporting && e.judgement.as_stated; });
   return report;
 }
 
@@ -125,7 +125,7 @@ class Page {
     std::vector<std::string> parts;
     const auto add = [&](Verdict verdict, const Text& words) {
       const auto rows = std::ranges::count_if(report_.expected, [&](const auto& e) {
-        return !e.judgement.is_confirmed() && e.judgement.verdict == verdict;
+        return !e.judgement.as_stated && e.judgement.verdict == verdict;
       });
       if (rows != 0) parts.push_back(in(words, rows, report_.expected.size()));
     };
