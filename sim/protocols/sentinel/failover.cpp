@@ -196,14 +196,7 @@ void Sentinel::finish_failover(Ctx& ctx, Failover failover) {
   ctx.mark(Switches{failover.chosen});
   last_mark_ = ctx.last_mark();
   durable.config_epoch = failover.epoch;
-  if (ctx.config().parallel_syncs > 0) {
-    begin_repointing(ctx, failover.chosen);
-  } else {
-    for (const auto& [node, server] : servers_)
-      if (node != durable.primary && node != failover.chosen && !server.is_down)
-        admin::tell<admin::Port>(ctx, node, admin::Replicate{failover.chosen});
-    adopt(ctx, failover.chosen);
-  }
+  begin_repointing(ctx, failover.chosen);
   say_hello(ctx);
 }
 

@@ -41,8 +41,9 @@ void Sentinel::Config::fields(Fields<Config>& f) {
       .at_least(std::chrono::milliseconds{100})
       .may_lower();
   f("parallel-syncs", &Config::parallel_syncs,
-    {"replicas that the leader points to the new primary at a time; 0: all, without waiting. Sentinel's own default is 1",
-     "réplicas que el líder dirige a la vez al nuevo primario; 0: todas, sin esperar. Sentinel usa 1 por defecto"})
+    {"replicas that the leader points to the new primary at a time",
+     "réplicas que el líder dirige a la vez al nuevo primario"})
+      .at_least(1U)
       .may_raise();
 }
 

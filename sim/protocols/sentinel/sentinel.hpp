@@ -33,8 +33,7 @@ struct Sentinel {
   struct Config {
     std::uint32_t quorum = 2;
     Duration down_after_milliseconds = std::chrono::seconds{30}, failover_timeout = std::chrono::seconds{180};
-    /// 0: the leader repoints all replicas at once, and does not wait for them.
-    std::uint32_t parallel_syncs = 0;
+    std::uint32_t parallel_syncs = 1;
     static void fields(Fields<Config>& f);
   };
   /// Sentinel writes these into its settings file.
