@@ -93,7 +93,7 @@ class Store {
   /// lots are there.
   virtual void write(std::span<const Row> rows);
 
-  /// The program that began the file: "0.1.0", and its commit if that is known.
+  /// The version that began the file, and its commit if that is known.
   const std::string& version() const;
   const std::string& commit() const;
   /// The part of the plan whose rows it takes.

@@ -7,20 +7,20 @@
 
 namespace netsplit {
 
-/// "0.1.0". Part of what identifies a run: same scenario, seed and version, same run.
+/// "1.2.3". Part of what identifies a run: same scenario, seed and version, same run.
 std::string_view version();
 
-/// "052c42fa1b", the commit of the sources; empty where they are in no repository and no archive of one.
-/// If the sources differ from it, a hash of the changes follows: "052c42fa1b-modified-9f2c01".
+/// "0123456789", the commit of the sources; empty where they are in no repository and no archive of one.
+/// If the sources differ from it, a hash of the changes follows: "0123456789-modified-9f2c01".
 std::string_view commit();
 
 /// Whether this result of commit() stands for changed sources.
 bool is_modified(std::string_view commit);
 
-/// "0.1.0 (052c42fa1b)". The commit may be empty.
+/// "1.2.3 (0123456789)". The commit may be empty.
 std::string build_name(std::string_view version, std::string_view commit);
 
-/// "netsplit 0.1.0 (052c42fa1b)": what `--version` prints.
+/// "netsplit 1.2.3 (0123456789)": what `--version` prints.
 std::string program_and_version();
 
 }  // namespace netsplit

@@ -351,7 +351,7 @@ class AkkaReader {
     }
   }
 
-  /// Like take(), but a wrong value is only a warning: earlier releases accepted any value of these keys.
+  /// Like take(), but a wrong value gives a warning, and the key counts as not understood.
   std::optional<std::string> take_leniently(const std::string& path, std::string_view key, ValueKind kind) {
     const Hocon* const value = all_.find(path);
     if (value == nullptr) return {};

@@ -152,9 +152,7 @@ void DatabaseEntries::drop(const std::string& key, const UserText& why) {
 
 void DatabaseEntries::reject(const std::string& key) {
   const Entry entry = entries_.extract(key).mapped();
-  // Version 0.3.0 skipped aliases, and a file that ran then must still run.
-  if (entry.is_copy) settings.add_unread(key, entry.origin, say(kDecisiveKey));
-  else settings.unsupported = {key, entry.origin, "", say(kWithoutKeyHint)};
+  settings.unsupported = {key, entry.origin, "", say(kWithoutKeyHint)};
 }
 
 void DatabaseEntries::note_other(const Lookup& lookup, const Entry& entry) {

@@ -26,8 +26,6 @@ class DatabaseEntries {
     Origin origin;
     /// Of two entries for a key, the higher one counts. Of two equal ones, the later counts.
     std::pair<int, int> rank{};
-    /// A YAML alias has brought it here.
-    bool is_copy = false;
     /// A running server has printed it.
     bool is_printed = false;
   };

@@ -272,7 +272,7 @@ class PatroniReader {
       } else {
         hosts_.add(key, one.text, origin, order);
         if (key != kAllowlistKey)
-          entries_.put(key, {one.text, origin, {own, order}, one.is_copy, is_printed});
+          entries_.put(key, {one.text, origin, {own, order}, is_printed});
         if (key.starts_with("standby_cluster.")) standby_key_ = key;
         if (key == "citus.group") citus_ = origin;
       }

@@ -20,7 +20,7 @@ namespace netsplit {
 
 /// What an export says of its run besides what happened.
 struct ExportOptions {
-  /// "two halves, seed 1", and "netsplit 0.1.0", for formats that name them.
+  /// "two halves, seed 1", and "netsplit 1.2.3", for formats that name them.
   std::string run, program;
   /// The ports of all protocols; their order gives them numbers.
   std::vector<std::string> ports;
