@@ -17,4 +17,18 @@ inline std::string lower_case(std::string_view text) {
   return lower;
 }
 
+inline constexpr std::string_view kBlankCharacters = " \t\r\n";
+
+/// These return a part of their argument, without the blanks at its start, its end, or both.
+constexpr std::string_view trimmed_start(std::string_view text, std::string_view blanks = kBlankCharacters) {
+  const std::size_t first = text.find_first_not_of(blanks);
+  return text.substr(first == std::string_view::npos ? text.size() : first);
+}
+constexpr std::string_view trimmed_end(std::string_view text, std::string_view blanks = kBlankCharacters) {
+  return text.substr(0, text.find_last_not_of(blanks) + 1);
+}
+constexpr std::string_view trimmed(std::string_view text, std::string_view blanks = kBlankCharacters) {
+  return trimmed_end(trimmed_start(text, blanks), blanks);
+}
+
 }  // namespace netsplit

@@ -2,19 +2,18 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <iostream>
-#include <iterator>
 
 #include "sim/base/characters.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/fingerprint.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/sentences.hpp"
 #include "sim/run/library.hpp"
 #include "sim/scenario/identity.hpp"
+#include "sim/scenario/json_source.hpp"
 
 namespace netsplit::batch {
 namespace {
@@ -127,8 +126,7 @@ Json settings_tree(const Plan& plan) {
 std::string topology_beside(const Json& scenario, const std::string& path) {
   const Json* name = scenario.at("/network/topology/graphml");
   if (name == nullptr || !name->is_string()) return "";
-  std::ifstream in(std::filesystem::path(path).parent_path() / name->text(), std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), {}};
+  return read_file((std::filesystem::path(path).parent_path() / name->text()).string()).value_or("");
 }
 
 namespace {
@@ -169,16 +167,12 @@ bool is_hash_of(std::uint64_t hash, const PlannedScenario& scenario) {
 }
 
 std::optional<PlannedScenario> read_planned(const std::string& path, Problems& problems) {
-  if (path == "-") return PlannedScenario{"stdin", as_utf8({std::istreambuf_iterator<char>(std::cin), {}})};
-  std::error_code none;
-  std::ifstream in;
-  if (!std::filesystem::is_directory(path, none)) in.open(path, std::ios::binary);
-  if (!in.is_open() || std::filesystem::file_size(path, none) > kLargestFile) {
-    // Says what is wrong with it.
-    if (const auto tree = read_json_file(path, problems)) return PlannedScenario{path, to_pretty_json(*tree)};
-    return {};
-  }
-  return PlannedScenario{path, as_utf8({std::istreambuf_iterator<char>(in), {}})};
+  const std::string name = path == "-" ? "stdin" : path;
+  const auto bytes = read_json_bytes(path, problems);
+  if (!bytes) return {};
+  if (auto text = decode_text(*bytes)) return PlannedScenario{name, std::move(*text)};
+  read_json(*bytes, name, problems);  // It says what the file is instead.
+  return {};
 }
 
 std::optional<Json> read_planned_tree(const Plan& plan, const PlannedScenario& planned, Problems& problems) {

@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
@@ -25,12 +26,6 @@ constexpr Text kRangeTooMany{"the range {0} has more than {1} values",
 constexpr Text kRangeDescends{"the range {0} ends before it begins", "el rango {0} acaba antes de empezar"};
 constexpr Text kSeedsNone{"{} is not a range of seeds", "{} no es un rango de semillas"};
 constexpr Text kSeedsEmpty{"the range {} is empty", "el rango {} está vacío"};
-
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-  while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-  return text;
-}
 
 void add_problem(const std::string& where, UserText message, UserText hint, Problems& problems) {
   Problem problem;

@@ -6,6 +6,7 @@
 #include <array>
 #include <optional>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/say.hpp"
@@ -29,12 +30,6 @@ ClaimToken after(std::string_view claim, const ClaimToken& token) {
 }
 bool is_joint(const ClaimToken& token) {
   return token.kind == Kind::word && (token.text == "and" || token.text == "or");
-}
-
-std::string_view trimmed(std::string_view text) {
-  const std::size_t begin = text.find_first_not_of(" \t\n\r");
-  if (begin == std::string_view::npos) return {};
-  return text.substr(begin, text.find_last_not_of(" \t\n\r") + 1 - begin);
 }
 
 bool names_nodes(std::string_view text, const NodeNames& names) {

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/base/display.hpp"
+#include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/clusters/case_json.hpp"
@@ -148,8 +149,8 @@ std::optional<MembersAnswer> read_members_text(const std::string& bytes, const s
                                                Problems& problems) {
   Problems found;
   auto json = read_json(bytes, name, found);
-  if (found.has_errors()) {
-    const Transcript transcript = answers_in(bytes);
+  if (const auto text = decode_text(bytes); text && found.has_errors()) {
+    const Transcript transcript = answers_in(*text);
     if (transcript.answers > 1) {
       problems.add({name, {}, "", say(kMembersSeveral, transcript.answers), {}});
       return {};

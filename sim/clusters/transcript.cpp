@@ -3,7 +3,6 @@
 #include <string_view>
 #include <utility>
 
-#include "sim/base/encoding.hpp"
 
 namespace netsplit::clusters {
 namespace {
@@ -39,7 +38,6 @@ std::size_t end_of_object(std::string_view text, std::size_t at) {
 }  // namespace
 
 Transcript answers_in(std::string text) {
-  text = as_utf8(std::move(text));
   Transcript found;
   std::size_t begin = 0, end = 0;
   for (std::size_t at = text.find('{'); at != std::string::npos; at = text.find('{', at)) {

@@ -49,7 +49,7 @@ std::optional<ColumnPlaces> column_places(const Cells& row) {
   places.fill(std::string::npos);
   for (std::size_t place = 0; place < row.size(); ++place) {
     // Tables that were joined have a byte order mark before each head.
-    std::string title = lower_case(as_utf8(row[place]));
+    std::string title = lower_case(decode_damaged_text(row[place]));
     std::erase(title, '"');
     // Backwards, because "question id" begins with "question".
     for (std::size_t column = kAnswerColumns.size(); column-- > 0;) {

@@ -3,11 +3,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <filesystem>
-#include <fstream>
 
-#include "sim/base/encoding.hpp"
 #include "sim/base/escape.hpp"
+#include "sim/base/read_file.hpp"
+#include "sim/scenario/problem.hpp"
 
 namespace netsplit::course {
 namespace {
@@ -21,9 +20,10 @@ std::string quoted_cell(std::string_view text) {
 }  // namespace
 
 std::optional<std::string> saved_text(const std::string& file, std::size_t most_bytes) {
-  if (std::error_code none; std::filesystem::file_size(file, none) > most_bytes) return {};
-  std::ifstream in(file, std::ios::binary);
-  return from_windows_1252(as_utf8({std::istreambuf_iterator<char>(in), {}}));
+  auto text = read_text_file(file, {most_bytes});
+  if (text) return std::move(*text);
+  if (text.error().kind == ReadError::Kind::not_text) throw BadInput(printable(file), text.error());
+  return {};
 }
 
 std::vector<Cells> csv_rows(std::string_view text) {

@@ -15,7 +15,7 @@ using Cells = std::vector<std::string>;
 /// Tells a spreadsheet that a file is in UTF-8.
 inline constexpr const char* kByteOrderMark = "\xEF\xBB\xBF";
 
-/// A file in UTF-8, UTF-16 or Windows-1252, as UTF-8. Nothing if it is no regular file, or has more bytes.
+/// Nothing if the file cannot be read, or has more bytes. Throws BadInput if it is no text.
 std::optional<std::string> saved_text(const std::string& file, std::size_t most_bytes);
 using netsplit::split_rows;
 /// Splits a table that netsplit wrote. Its first comma, semicolon or tab is the separator.

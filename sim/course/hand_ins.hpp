@@ -2,9 +2,11 @@
 // Reads the files that students have handed in, from folders and ZIP files. It writes nothing.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "sim/base/encoding.hpp"
 #include "sim/course/answer_file.hpp"
 
 namespace netsplit::course {
@@ -18,6 +20,10 @@ struct HandIn {
   /// Why rows are missing.
   Problems problems{};
   bool is_blank = false;
+  /// The file cannot be read, or is no text. It has no rows then.
+  std::optional<ReadError> error{};
+  /// With an error: the characters that can be read. They may show whose file this is.
+  std::string legible{};
 };
 
 /// Each place is a folder, a ZIP file or a table. Leaves out hidden files and links. Returns the oldest file

@@ -9,6 +9,7 @@
 #include "sim/base/encoding.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/program_languages.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/answer_file.hpp"
 #include "sim/course/csv.hpp"
@@ -239,12 +240,15 @@ std::optional<std::size_t> option_by_words(const Handout::Field& field, const Gi
   return closest_option(answer.answer.en, wordings);
 }
 
-std::optional<GivenAnswer> program_answer(const std::string& file) {
+std::expected<GivenAnswer, UserText> program_answer(const std::string& file) {
   const std::string extension = lower_case(std::filesystem::path(file).extension().string());
-  const std::string source = saved_text(file, kLargestProgram).value_or("");
+  const auto text = read_text_file(file, {kLargestProgram});
+  const std::string source = text.value_or("");
   const auto* const language = std::ranges::find(kProgramLanguages, extension, &ProgramLanguage::extension);
-  if (source.empty() || language == std::end(kProgramLanguages) || loads_neighbour(source, file, *language))
-    return {};
+  if (language == std::end(kProgramLanguages)) return std::unexpected(say(words::no_program));
+  if (!text && text.error().kind == ReadError::Kind::not_text)
+    return std::unexpected(in_both([&](Language in) { return problem_of(printable(file), text.error()).to_text(in); }));
+  if (source.empty() || loads_neighbour(source, file, *language)) return std::unexpected(say(words::no_program));
   return GivenAnswer{.option_id = extension, .answer = both(source)};
 }
 

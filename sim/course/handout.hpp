@@ -2,6 +2,7 @@
 // One student's sheet of an assignment. It has the tasks and their fields, but no solution.
 // docs/reference/course-format.md has its format. Pages read it too (gui/web/assets/syllabus/assignment.js).
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <vector>
@@ -59,8 +60,8 @@ GivenAnswer option_answer(const Handout::Field& field, std::size_t option);
 GivenAnswer time_answer(Duration time);
 /// The option with the answer's words, in either language.
 std::optional<std::size_t> option_by_words(const Handout::Field& field, const GivenAnswer& answer);
-/// The answer is the source, and its option is the extension. Nothing if the file is unfit.
-std::optional<GivenAnswer> program_answer(const std::string& file);
+/// The answer is the source, and its option is the extension. The error says why the file is unfit.
+std::expected<GivenAnswer, UserText> program_answer(const std::string& file);
 /// "Your program is included…"
 UserText program_note(const GivenAnswer& answer);
 

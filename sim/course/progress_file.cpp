@@ -8,13 +8,13 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <utility>
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/fingerprint.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/typed_time.hpp"
 #include "sim/trace/output_file.hpp"
@@ -251,10 +251,9 @@ void ProgressFile::update(const std::function<void(Progress&)>& change) {
 void ProgressFile::read() {
   std::error_code none;
   if (!std::filesystem::exists(path_, none)) return;
-  std::ifstream in;
-  if (std::filesystem::file_size(path_, none) <= kLargestFile) in.open(path_, std::ios::binary);
-  if (!in.is_open()) return stop_saving(say(kProgressUnreadable, printable(path_)));
-  const std::string bytes{std::istreambuf_iterator<char>(in), {}}, text = from_windows_1252(as_utf8(bytes));
+  const auto bytes = read_file(path_, {kLargestFile});
+  if (!bytes) return stop_saving(say(kProgressUnreadable, printable(path_)));
+  const std::string text = decode_damaged_text(*bytes);
   Problems problems;
   auto root = read_json(text, path_, problems);
   if (!root) root = readable_beginning(text);
@@ -263,10 +262,10 @@ void ProgressFile::read() {
   if (const Json* format = root->find("format");
       format != nullptr && format->is_integer() && format->integer() > kProgressFormat)
     return stop_saving(say(kProgressNewer, printable(path_)));
-  if (reader.is_whole() && !problems.has_errors()) return;
+  if (reader.is_whole() && !problems.has_errors() && decode_text(*bytes)) return;
   try {
     const std::string copy = unused_copy_path(path_);
-    write_file(copy, bytes);
+    write_file(copy, *bytes);
     warn_(say(kProgressDamaged, reader.answers(), printable(copy)));
     write_progress(path_, progress_);
   } catch (const OutputError& error) {

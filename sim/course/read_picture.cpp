@@ -1,11 +1,10 @@
 // Reads the picture of a lesson, and puts words and measured values into the gaps of an SVG file.
 
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <map>
 
 #include "sim/base/escape.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/picture_check.hpp"
 #include "sim/course/reader.hpp"
@@ -43,16 +42,14 @@ std::string_view media_type_of(std::string_view content) {
 
 Picture::Image read_image(FileReader& reader, const Spot& spot, const std::string& name) {
   const std::string path = reader.beside(name);
-  std::error_code error;
-  const std::uintmax_t size = std::filesystem::file_size(path, error);
-  std::ifstream in;
-  if (!error) in.open(path, std::ios::binary);
-  if (!in.is_open())
-    return reader.error(spot, say(kNoPictureFile, shown(name)), say(kNoPictureFileHint)), Picture::Image{};
-  if (size > kLargestPicture)
-    return reader.error(spot, say(kPictureTooLarge, shown(name)), say(kPictureTooLargeHint)),
-           Picture::Image{};
-  Picture::Image image{.path = path, .content = {std::istreambuf_iterator<char>(in), {}}};
+  auto bytes = read_file(path, {kLargestPicture});
+  if (!bytes) {
+    if (bytes.error().kind == ReadError::Kind::too_large)
+      reader.error(spot, say(kPictureTooLarge, shown(name)), say(kPictureTooLargeHint));
+    else reader.error(spot, say(kNoPictureFile, shown(name)), say(kNoPictureFileHint));
+    return {};
+  }
+  Picture::Image image{.path = path, .content = std::move(*bytes)};
   image.media_type = media_type_of(image.content);
   if (image.media_type.empty()) reader.error(spot, say(kPictureFormat, shown(name)), say(kPictureFormatHint));
   return image;

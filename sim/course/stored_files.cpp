@@ -13,10 +13,10 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/encoding.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/utf8_locale.hpp"
 #include "sim/course/answer_file.hpp"
-#include "sim/course/csv.hpp"
 
 namespace netsplit::course {
 namespace {
@@ -45,18 +45,15 @@ bool is_zip_file(const fs::path& path) {
 
 /// A name that is no UTF-8 comes from Windows, which writes it in code page 850 in Western Europe.
 std::string entry_name(const std::string& stored) {
-  if (from_windows_1252(stored) == stored) return stored;
-  // The bytes 0x80 to 0xED, each as two bytes of UTF-8. A middle dot stands for what is no letter.
-  constexpr std::string_view kLetters =
-      "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø·Ø··áíóúñÑ···············ÁÂ"
-      "À··············ãÃ········ðÐÊËÈ·ÍÎÏ·····Ì·ÓßÔÒõÕ·þÞÚÛÙýÝ";
-  std::string name;
-  for (const char c : stored) {
-    const std::size_t byte = static_cast<unsigned char>(c);
-    if (byte < 0x80U) name += c;
-    else name += 2 * (byte - 0x80U) < kLetters.size() ? kLetters.substr(2 * (byte - 0x80U), 2) : "·";
-  }
-  return name;
+  return decode_text(stored, Encoding{}) ? stored : decode_text(stored, {"CP850"}).value_or("?");
+}
+
+/// Gives the file its text, or the reason why it has none.
+void take_content(StoredFile& file, const std::expected<std::string, ReadError>& bytes) {
+  auto text = bytes.and_then([](const std::string& all) { return decode_text(all); });
+  if (text) file.text = std::move(*text);
+  else file.error = text.error();
+  if (bytes && !text) file.text = decode_damaged_text(*bytes);
 }
 
 class ZipReader {
@@ -106,9 +103,10 @@ class ZipReader {
         used = with_inner;
         return;
       } catch (const BadInput&) {
+        file.error = not_text_at(1);
         return files.push_back(std::move(file));
       }
-    if (bytes) file.text = from_windows_1252(as_utf8(*bytes));
+    take_content(file, bytes);
     files.push_back(std::move(file));
   }
 
@@ -127,17 +125,17 @@ class ZipReader {
     return status == ARCHIVE_EOF ? nullptr : entry;
   }
 
-  /// Nothing if it is too large. Of a binary file, such as a PDF, it reads only the first block, unless it is
-  /// a ZIP file to open.
-  std::optional<std::string> content(bool is_zip, std::size_t& used) {
+  /// Of a binary file, such as a PDF, it reads only the first block, unless it is a ZIP file to open.
+  std::expected<std::string, ReadError> content(bool is_zip, std::size_t& used) {
     std::string bytes;
     std::array<char, kBlockBytes> block{};
     while (const la_ssize_t size = archive_read_data(zip_.get(), block.data(), block.size())) {
       check(size > 0);
       bytes.append(block.data(), static_cast<std::size_t>(size));
       if (!is_zip) used += static_cast<std::size_t>(size);
-      if (bytes.size() > (is_zip ? kLargestInnerZip : kLargestTable)) return {};
-      if (!is_zip && bytes.size() == kBlockBytes && as_utf8(bytes).find('\0') != std::string::npos) break;
+      if (const std::size_t most = is_zip ? kLargestInnerZip : kLargestTable; bytes.size() > most)
+        return std::unexpected(larger_than(most));
+      if (!is_zip && bytes.size() == kBlockBytes && decode_damaged_text(bytes).contains('\0')) break;
     }
     return bytes;
   }
@@ -156,7 +154,9 @@ std::vector<StoredFile> read_zip(const fs::path& path, const std::string& prefix
 StoredFile read_plain_file(const fs::path& path, const fs::path& inner) {
   struct stat status{};
   stat(path.c_str(), &status);
-  return {path.string(), inner.string(), status.st_mtime, saved_text(path.string(), kLargestTable)};
+  StoredFile file{path.string(), inner.string(), status.st_mtime};
+  take_content(file, read_file(file.path, {kLargestTable}));
+  return file;
 }
 
 /// One student's broken ZIP file must not stop the others.

@@ -6,6 +6,8 @@
 #include <optional>
 #include <string>
 
+#include "sim/base/encoding.hpp"
+
 namespace netsplit::course {
 
 struct StoredFile {
@@ -14,8 +16,10 @@ struct StoredFile {
   std::string path, inner_path;
   /// Unit: seconds since 1970.
   std::int64_t modified = 0;
-  /// In UTF-8. Nothing if the file has more than 4 MB. A binary file may be cut short.
-  std::optional<std::string> text{};
+  /// In UTF-8. With an error, it has at most the legible parts, which only show whose file this is.
+  std::string text{};
+  /// The file has more than 4 MB, cannot be read, or is no text.
+  std::optional<ReadError> error{};
 };
 
 struct VisitOptions {

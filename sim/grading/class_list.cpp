@@ -61,7 +61,7 @@ constexpr Text kGarbledName{"the letters of {} are garbled", "{} tiene caractere
 constexpr Text kGarbledNameHint{"export the list again, as CSV in UTF-8",
                                 "vuelva a exportar la lista como CSV en UTF-8"};
 
-/// These signs appear if UTF-8, Mac Roman or a DOS code page is read as Windows-1252.
+/// These signs appear if a spreadsheet has opened the list in a wrong encoding, and saved it again.
 bool is_garbled(const std::string& name) {
   constexpr std::string_view kSigns[] = {"Ã\xC2", "\uFFFD", "?", "–", "—", "‡", "¤", "‚", "¢", "¡"};
   return std::ranges::any_of(kSigns, [&](std::string_view sign) {

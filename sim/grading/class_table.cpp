@@ -7,6 +7,7 @@
 #include "sim/base/display.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/parse_number.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/grading/class_list.hpp"
 #include "sim/scenario/problem.hpp"
@@ -132,9 +133,9 @@ std::vector<course::Cells> untitled_rows(std::string_view text, std::string_view
 
 ClassTable::ClassTable(const std::string& file, const std::string& name_column) : file_(file) {
   if (std::error_code error; !std::filesystem::exists(file, error) && !error)
-    throw BadInput(printable(file), say(sentence::file_missing));
+    throw BadInput(printable(file), say(kFileMissing));
   auto text = course::saved_text(file, kLargestList);
-  if (!text || text->find('\0') != std::string::npos)
+  if (!text)
     throw BadInput(printable(file), say(kNoClassList), say(kNoClassListHint));
   text_ = std::move(*text);
   find_titles([](const course::Cells& titles) {

@@ -26,7 +26,7 @@ std::string outcome_text(const std::function<Json()>& work) {
 Json outcome_json(const Workers::Done& done) {
   if (done.mishap) return task_error(reason_of(failure_of(*done.mishap)));
   Problems problems;
-  const auto json = read_json(from_windows_1252(done.result), "", problems);
+  const auto json = read_json(decode_damaged_text(done.result), "", problems);
   return json ? *json : task_error(problems.sorted().front().message);
 }
 

@@ -12,6 +12,7 @@
 #include "sim/base/say.hpp"
 #include "sim/course/stored_files.hpp"
 #include "sim/grading/submission_paths.hpp"
+#include "sim/grading/submissions.hpp"
 
 namespace netsplit::grading {
 namespace {
@@ -61,6 +62,7 @@ struct FoundFile {
   std::vector<std::string> parts;
   /// Nothing for a binary or a very large file.
   std::optional<std::string> text;
+  std::optional<ReadError> error;
 };
 
 FoundFile found_file(const course::StoredFile& stored) {
@@ -70,7 +72,8 @@ FoundFile found_file(const course::StoredFile& stored) {
   FoundFile file;
   for (const fs::path& part : fs::path(path).relative_path())
     if (part != "." && part != ".." && !part.empty()) file.parts.push_back(part.string());
-  if (stored.text && stored.text->find('\0') == std::string::npos) file.text = stored.text;
+  if (stored.error) file.error = stored.error;
+  else file.text = stored.text;
   return file;
 }
 
@@ -120,8 +123,13 @@ void add_files(const std::vector<FoundFile>& found, LabSubmission& submission) {
   for (const FoundFile& file : found) {
     fs::path path = names.emplace_back(fmt::to_string(fmt::join(file.parts, "/")));
     if (const std::string extension = lower_case(path.extension().string());
-        programs::language_of(extension) != nullptr)
+        programs::language_of(extension) != nullptr) {
       path.replace_extension(extension);
+      if (file.error && file.error->kind == ReadError::Kind::not_text && !is_module_copy(path)) {
+        submission.defect = unread_file_remark(names.back(), *file.error);
+        return;
+      }
+    }
     if (file.text && !is_module_copy(path)) texts.push_back({path.string(), *file.text});
   }
   std::ranges::sort(names);
@@ -200,7 +208,7 @@ std::vector<LabSubmission> find_lab_submissions(const std::string& place, const 
   if (!fs::is_directory(place)) unwrap(files, place);
   for (FoundFile& file : files) {
     const OwnedPath path = owned_path(file.parts);
-    files_of(path).push_back({path.parts, std::move(file.text)});
+    files_of(path).push_back({path.parts, std::move(file.text), std::move(file.error)});
   }
   for (const std::string& folder : folders_without_files(place, output, files))
     files_of(owned_path({folder, "file"}));

@@ -33,6 +33,7 @@ constexpr Text kInLesson{"lesson {0}: {1}", "lección {0}: {1}"};
 constexpr Text kNoExercises{"no file has answers to this student's exercises",
                             "ningún archivo tiene respuestas a sus ejercicios"};
 constexpr Text kNoFile{"handed in nothing", "no ha entregado nada"};
+constexpr Text kUnreadAnswers{"the file with the answers cannot be read", "no se puede leer el archivo con las respuestas"};
 constexpr Text kExerciseChanged{
     "the exercise or netsplit has changed since the assignment was made; today's runs count",
     "el ejercicio o netsplit ha cambiado desde que se creó la tarea; cuentan las ejecuciones de hoy"};
@@ -168,11 +169,13 @@ void check_interpreters(const Key& key, const course::Course& course, const Subm
   for (const std::string& extension : extensions) check_interpreter(extension, rules);
 }
 
-void add_item(Marks& marks, const Marks::Item& item, const std::function<Mark(std::size_t)>& mark_of) {
+void add_item(Marks& marks, const Marks::Item& item, const Submissions& submissions,
+              const std::function<Mark(std::size_t)>& mark_of) {
   marks.items.push_back(item);
   for (std::size_t i = 0; i < marks.students.size(); ++i) {
     Marks::Student& student = marks.students[i];
-    const Mark& mark = student.marks.emplace_back(mark_of(i));
+    const bool is_unread = submissions.of_students[student.number - 1].has_unread_file;
+    const Mark& mark = student.marks.emplace_back(is_unread ? Mark{0, say(kUnreadAnswers), Mark::State::unmarked} : mark_of(i));
     student.points += mark.share * item.points;
     if (!mark.remark.empty()) student.remarks.push_back(say(kInLesson, item.lesson, mark.remark));
   }
@@ -229,7 +232,7 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
     if (!assigned.questions.empty()) {
       // After the teacher has corrected a question, students may have either version.
       const Key::Lesson today = grading::assigned(lesson);
-      add_item(marks, {lesson.number, say(kItemPredictions), 1, false}, [&](std::size_t i) {
+      add_item(marks, {lesson.number, say(kItemPredictions), 1, false}, submissions, [&](std::size_t i) {
         const Submission& own = submissions.of_students[first + i];
         return std::ranges::max(mark_predictions(assigned, own, counter),
                                 mark_predictions(today.questions.empty() ? assigned : today, own, counter),
@@ -242,7 +245,7 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
                                   say(kExerciseChanged)));
     const std::vector<Marks::Item> items = exercise_items(lesson);
     for (std::size_t part = 0; part < items.size(); ++part)
-      add_item(marks, items[part],
+      add_item(marks, items[part], submissions,
                [&](std::size_t i) { return unpacked_mark(results[i * lessons + position], part); });
   }
   return marks;

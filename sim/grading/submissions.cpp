@@ -6,6 +6,7 @@
 #include <set>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/fingerprint.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/hand_ins.hpp"
 #include "sim/programs/load.hpp"
@@ -24,6 +25,7 @@ constexpr Text kLooseProgram{
     "{} no cuenta. El estudiante debe elegir el programa en su hoja y entregar el archivo CSV. Para calificar programas sueltos, use --lab"};
 constexpr Text kSheetReturned{"{} has no answers. They are in the CSV file that the student saves",
                               "{} no contiene respuestas. Están en el archivo CSV que guarda el estudiante"};
+constexpr Text kUnreadLine{"{0}, line {1}: {2}; {3}", "{0}, línea {1}: {2}; {3}"};
 constexpr Text kEmptyFile{"{} is empty", "{} está vacío"};
 constexpr Text kNoTable{
     "{} is not a table of answers. Unpack it, save it as CSV, or ask for the right file",
@@ -61,6 +63,13 @@ class Sorter {
 
   void add(const course::HandIn& file) {
     const auto owner = owner_of(file);
+    // A PDF or a picture beside the answers must not stop their marking.
+    if (file.error && (sheet_in(file) || lower_case(fs::path(file.path).extension().string()) == ".csv")) {
+      const UserText remark = unread_file_remark(file.inner_path, *file.error);
+      if (!owner) return result.strays.push_back(remark);
+      result.of_students[*owner].has_unread_file = true;
+      return result.of_students[*owner].remarks.push_back(remark);
+    }
     if (!owner)
       return result.strays.push_back(
           say(file.rows.empty() ? defect_of(file) : kStrayFile, shown(file.inner_path, 120)));
@@ -127,6 +136,8 @@ class Sorter {
     for (const course::SavedAnswer& row : file.rows)
       for (std::size_t student = 0; row.is_exercise() && student < key_.students.size(); ++student)
         if (row.given.run == key_.students[student].code) return student;
+    for (std::size_t student = 0; !file.legible.empty() && student < key_.students.size(); ++student)
+      if (file.legible.contains(hex_groups(key_.students[student].code))) return student;
     return {};
   }
 
@@ -174,6 +185,11 @@ class Sorter {
 };
 
 }  // namespace
+
+UserText unread_file_remark(const std::string& path, const ReadError& error) {
+  if (error.line == 0) return joined(both(shown(path, 120)), ": ", error.message);
+  return say(kUnreadLine, shown(path, 120), error.line, error.message, error.hint);
+}
 
 Submissions find_submissions(const std::string& place, const Key& key) {
   const std::vector<course::HandIn> files = course::read_hand_ins({place});

@@ -67,13 +67,9 @@ std::optional<std::uint32_t> character_called(std::string_view name) {
   return 0xa0 + static_cast<std::uint32_t>(latin - std::begin(kLatin1Names));
 }
 
-/// A text between quotation marks, without its escapes. Bytes that are no UTF-8 are ISO 8859-1.
+/// A text between quotation marks, without its escapes.
 std::string unescaped(std::string_view written) {
-  std::wstring wide = pugi::as_wide(std::string(written));
-  if (pugi::as_utf8(wide) != written) {
-    wide.clear();
-    for (const char c : written) wide += static_cast<wchar_t>(static_cast<unsigned char>(c));
-  }
+  const std::wstring wide = pugi::as_wide(std::string(written));
   std::wstring text;
   for (std::size_t at = 0; at < wide.size(); ++at) {
     constexpr std::size_t kLongestName = 10;
@@ -227,9 +223,9 @@ class GmlReader {
 std::string gml_of(std::string_view text) {
   const std::size_t begin = text.find_first_not_of(" \t\r\n");
   if (begin == std::string_view::npos || text[begin] == '<' || text[begin] == '{') return {};
-  std::string utf8 = as_utf8(std::string(text));
+  std::string utf8 = decode_text(text).value_or("");
   const std::size_t first = utf8.find_first_not_of(" \t\r\n");
-  const bool is_text = first != std::string::npos && utf8.find('\0') == std::string::npos;
+  const bool is_text = first != std::string::npos;
   if (!is_text || !(is_letter(utf8[first]) || utf8[first] == '#')) return {};
   constexpr std::string_view kGraph = "graph";
   for (std::size_t at = utf8.find(kGraph); at != std::string::npos; at = utf8.find(kGraph, at + 1)) {

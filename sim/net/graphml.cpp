@@ -1,13 +1,12 @@
 #include "sim/net/graphml.hpp"
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 #include <map>
 #include <pugixml.hpp>
 #include <system_error>
 #include <utility>
 
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/net/gml.hpp"
@@ -36,9 +35,6 @@ constexpr Text kGraphmlHyperedge{"hyperedges are not read: a link has two ends",
 constexpr Text kGraphmlDirected{"directed is \"true\" or \"false\", not \"{}\"",
                                 "directed es \"true\" o \"false\", no \"{}\""};
 constexpr Text kGraphmlTooLarge{"too large: {} MiB is the most", "demasiado grande: el máximo son {} MiB"};
-constexpr Text kGraphmlMissing{"there is no such file", "no existe ese archivo"};
-constexpr Text kGraphmlNotAFile{"this is not a regular file", "no es un archivo normal"};
-constexpr Text kGraphmlUnreadable{"it cannot be read", "no se puede leer"};
 
 /// A name without its prefix: "node" of "g:node".
 std::string_view local_name(std::string_view name) {
@@ -230,19 +226,9 @@ GraphmlOrError read_graphml(std::string_view text) {
 }
 
 GraphmlOrError read_graphml_file(const std::filesystem::path& path) {
-  namespace fs = std::filesystem;
-  std::error_code failure;
-  const fs::file_status status = fs::status(path, failure);
-  if (status.type() == fs::file_type::not_found) return GraphmlError{say(kGraphmlMissing), 0};
-  // A pipe or a device may never end.
-  if (!fs::is_regular_file(status)) return GraphmlError{say(kGraphmlNotAFile), 0};
-  const std::uintmax_t size = fs::file_size(path, failure);
-  if (!failure && size > kMostGraphmlBytes)
-    return GraphmlError{say(kGraphmlTooLarge, kMostGraphmlBytes >> 20), 0};
-  std::ifstream in(path, std::ios::binary);
-  const std::string text{std::istreambuf_iterator<char>(in), {}};
-  if (!in) return GraphmlError{say(kGraphmlUnreadable), 0};
-  return read_graphml(text);
+  const auto bytes = read_file(path.string(), {kMostGraphmlBytes});
+  if (!bytes) return GraphmlError{bytes.error().message, 0};
+  return read_graphml(*bytes);
 }
 
 }  // namespace netsplit

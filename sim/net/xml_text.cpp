@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/display.hpp"
+#include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 
@@ -16,6 +17,7 @@ namespace {
 constexpr Text kXmlNone{"this is neither GraphML nor GML", "esto no es ni GraphML ni GML"};
 constexpr Text kGraphmlParts{"too large: more than {} elements and attributes",
                              "demasiado grande: más de {} elementos y atributos"};
+constexpr Text kXmlWithHint{"{}; {}", "{}; {}"};
 constexpr Text kXmlBad{"not well-formed XML: {}", "no es XML correcto: {}"};
 constexpr Text kXmlDeclarations{"a document type with declarations of its own is not read",
                                 "no se lee un tipo de documento con declaraciones propias"};
@@ -45,31 +47,12 @@ bool is_binary(char c) {
   return byte < 0x20 && c != '\t' && c != '\n' && c != '\r';
 }
 
-/// As the first bytes and the XML declaration say.
-pugi::xml_encoding encoding_of(std::string_view text) {
+/// The encoding that the mark or the XML declaration names.
+Encoding xml_encoding_of(std::string_view bytes) {
   constexpr std::size_t kDeclaration = 200;
   pugi::xml_document beginning;
-  return beginning.load_buffer(text.data(), std::min(text.size(), kDeclaration)).encoding;
-}
-
-/// pugixml converts too, but keeps the converted text to itself, and lines are counted there.
-std::string to_utf8(std::string_view text, pugi::xml_encoding encoding) {
-  const bool big_end_first = encoding == pugi::encoding_utf16_be || encoding == pugi::encoding_utf32_be;
-  const bool is_utf16 = encoding == pugi::encoding_utf16_be || encoding == pugi::encoding_utf16_le;
-  const std::size_t size = encoding == pugi::encoding_latin1 ? 1 : is_utf16 ? 2 : 4;
-  std::wstring wide;
-  wide.reserve(text.size() / size);
-  for (std::size_t i = 0; i + size <= text.size(); i += size) {
-    std::uint32_t unit = 0;
-    for (std::size_t byte = 0; byte < size; ++byte)
-      unit = unit << 8 | static_cast<unsigned char>(text[i + (big_end_first ? byte : size - 1 - byte)]);
-    const auto before = wide.empty() ? 0 : static_cast<std::uint32_t>(wide.back());
-    const bool ends_pair = (unit & 0xfffffc00) == 0xdc00 && (before & 0xfffffc00) == 0xd800;
-    if (is_utf16 && sizeof(wchar_t) > 2 && ends_pair)
-      wide.back() = static_cast<wchar_t>(0x10000 + ((before & 0x3ff) << 10) + (unit & 0x3ff));
-    else wide += static_cast<wchar_t>(unit);
-  }
-  return pugi::as_utf8(wide);
+  const auto named = beginning.load_buffer(bytes.data(), std::min(bytes.size(), kDeclaration)).encoding;
+  return named == pugi::encoding_latin1 ? Encoding{"ISO-8859-1"} : marked_encoding(bytes);
 }
 
 /// The name in a tag: "node" of `<node id="a">` and of `</node>`.
@@ -119,11 +102,15 @@ struct Bounds : pugi::xml_tree_walker {
 
 }  // namespace
 
-XmlText::XmlText(std::string_view text) : text_(text), document_(std::make_unique<pugi::xml_document>()) {
-  if (const auto encoding = encoding_of(text); encoding != pugi::encoding_utf8) {
-    converted_ = to_utf8(text, encoding);
-    text_ = converted_;
+XmlText::XmlText(std::string_view bytes) : document_(std::make_unique<pugi::xml_document>()) {
+  // pugixml converts too, but keeps the text to itself, and lines are counted there.
+  auto text = decode_text(bytes, xml_encoding_of(bytes));
+  if (!text) {
+    error_ = GraphmlError{say(kXmlWithHint, text.error().message, text.error().hint), text.error().line};
+    return;
   }
+  converted_ = std::move(*text);
+  text_ = converted_;
   error_ = read();
 }
 XmlText::~XmlText() = default;

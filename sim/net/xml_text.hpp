@@ -20,8 +20,8 @@ namespace netsplit {
 
 class XmlText {
  public:
-  /// Parses; O(text). The text must stay while this is used.
-  explicit XmlText(std::string_view text);
+  /// Parses; O(bytes).
+  explicit XmlText(std::string_view bytes);
   ~XmlText();
   XmlText(const XmlText&) = delete;
   XmlText& operator=(const XmlText&) = delete;
@@ -43,7 +43,7 @@ class XmlText {
   GraphmlError wrong_markup(int status, std::size_t offset);
   GraphmlError wrong_end();
 
-  /// When the text was in another encoding than UTF-8.
+  /// In UTF-8. `text_` is a view of it.
   std::string converted_;
   std::string_view text_;
   std::unique_ptr<pugi::xml_document> document_;

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <sstream>
 #include <utility>
 
+#include "sim/base/read_file.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/programs/protocol.hpp"
 #include "sim/programs/strategy.hpp"
@@ -121,9 +121,9 @@ std::string programs_folder() {
 
 std::string shipped_program(const std::string& name, Language of_comments) {
   const std::string path = programs_folder() + "/" + name;
-  std::ifstream file(path, std::ios::binary);
-  if (!file) throw BadInput(printable(path), say(kTemplateMissing));
-  std::string text{std::istreambuf_iterator<char>(file), {}};
+  auto bytes = read_file(path);
+  if (!bytes) throw BadInput(printable(path), say(kTemplateMissing));
+  std::string text = std::move(*bytes);
   // Each line of the table has a sentence of a skeleton, a tab and its translation.
   std::istringstream table(
       of_comments == Language::spanish ? shipped_program("exercises/spanish.tsv", Language::english) : "");

@@ -151,7 +151,7 @@ Json Json::of(T value) {
 inline constexpr std::size_t kLargestFile = std::size_t{64} << 20U;  // bytes
 inline constexpr std::size_t kMostValues = 2'000'000;
 
-/// Reads JSON (RFC 8259) as people save and type it: also in UTF-16, with a byte order mark, comments and
+/// Reads JSON (RFC 8259) as people save and type it: in the encodings of decode_text(), with comments and
 /// trailing commas. Each syntax error is a problem with line and column; the first of which it is not plain
 /// what was meant ends the reading, without a value. Repeated names and whole numbers beyond 64 bits are
 /// problems too, but a value comes back, so that its other errors can be found; use it only if there are no

@@ -1,6 +1,7 @@
 // Reads JSON. nlohmann's SAX parser decides what is JSON and decodes the strings; its positions are
 // late, so a cursor of our own walks over the same text and says where each token stands.
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/encoding.hpp"
 #include "sim/base/invariant.hpp"
 #include "sim/base/node_names.hpp"
@@ -18,6 +19,7 @@
 #include <utility>
 
 #include "sim/base/parse_number.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/scenario/overrides.hpp"
 
 namespace netsplit {
@@ -32,14 +34,10 @@ constexpr Text kJsonTooManyValues{"the file has more than {} values, which is th
 constexpr Text kJsonTooDeep{"there are more than {} nested levels", "hay más de {} niveles anidados"};
 constexpr Text kJsonDuplicate{"the name {0} is already used on line {1}",
                               "el nombre {0} ya se usa en la línea {1}"};
-constexpr Text kFileNotUtf8Hint{"save the file as UTF-8", "guarde el archivo como UTF-8"};
-constexpr Text kFileBinary{"this is not a text file: it contains a NUL byte",
-                           "no es un archivo de texto: contiene un byte NUL"};
 constexpr Text kFileDatabase{"this is an SQLite database, not JSON",
                              "esto es una base de datos SQLite, no JSON"};
 constexpr Text kFileDatabaseHint{"if `batch` wrote it, `compare` shows its results",
                                  "si la escribió `batch`, `compare` muestra sus resultados"};
-constexpr Text kFileNotUtf8{"byte 0x{:02X} is not valid UTF-8", "el byte 0x{:02X} no es UTF-8 válido"};
 constexpr Text kFileEmpty{"the file is empty", "el archivo está vacío"};
 
 }  // namespace
@@ -265,30 +263,19 @@ class JsonBuilder {
 
 namespace {
 
-/// Explains bytes that are plainly no JSON, before they are parsed; nothing when they may be some.
-std::optional<Complaint> explain_bytes(std::string_view bytes) {
-  const auto place_of = [bytes](std::size_t offset) {
-    Cursor cursor(bytes);
-    cursor.advance(offset);
-    return cursor.place();
-  };
-  if (bytes.size() > kLargestFile)
-    return Complaint{{}, say(sentence::file_too_large, kLargestFile >> 20U), {}};
-  if (bytes.starts_with("SQLite format 3")) return Complaint{{}, say(kFileDatabase), say(kFileDatabaseHint)};
-  const std::size_t nul = bytes.find('\0');
-  if (nul != std::string_view::npos) return Complaint{place_of(nul), say(kFileBinary), {}};
-  if (const auto bad = first_invalid_utf8(bytes)) {
-    const auto byte = static_cast<unsigned>(static_cast<unsigned char>(bytes[*bad]));
-    return Complaint{place_of(*bad), say(kFileNotUtf8, byte), say(kFileNotUtf8Hint)};
-  }
-  if (bytes.find_first_not_of(" \t\r\n") == std::string_view::npos) {
-    return Complaint{{}, say(kFileEmpty), {}};
-  }
-  return std::nullopt;
+/// Refuses bytes that are plainly no JSON, before they are parsed.
+std::expected<std::string, Complaint> text_of_json(std::string_view bytes) {
+  if (bytes.size() > kLargestFile) return std::unexpected(Complaint{{}, larger_than(kLargestFile).message, {}});
+  if (bytes.starts_with("SQLite format 3"))
+    return std::unexpected(Complaint{{}, say(kFileDatabase), say(kFileDatabaseHint)});
+  auto text = decode_text(bytes);
+  if (!text) return std::unexpected(Complaint{{text.error().line, 0}, text.error().message, text.error().hint});
+  if (trimmed(*text).empty()) return std::unexpected(Complaint{{}, say(kFileEmpty), {}});
+  return std::move(*text);
 }
 
 void add_complaint(Problems& problems, std::string_view file, Complaint complaint) {
-  const bool column = complaint.place.known();
+  const bool column = complaint.place.known() && complaint.place.column != 0;
   problems.add({std::string(file),
                 complaint.place,
                 {},
@@ -320,11 +307,12 @@ Shift apply(const Repair& repair, std::string& text) {
 /// that.
 std::optional<Json> read_text(std::string_view bytes, std::string_view file, Syntax syntax,
                               Problems& problems) {
-  std::string text = as_utf8(std::string(bytes));
-  if (auto complaint = explain_bytes(text)) {
-    add_complaint(problems, file, std::move(*complaint));
+  auto decoded = text_of_json(bytes);
+  if (!decoded) {
+    add_complaint(problems, file, std::move(decoded.error()));
     return std::nullopt;
   }
+  std::string& text = *decoded;
   if (syntax == Syntax::as_people_write) {
     if (auto strict = without_comments(text)) text = std::move(*strict);
   }

@@ -75,14 +75,4 @@ std::size_t string_length(std::string_view text) {
   return text.size();
 }
 
-std::optional<std::size_t> first_invalid_utf8(std::string_view bytes) {
-  for (std::size_t i = 0; i < bytes.size();) {
-    const bool is_ascii = static_cast<unsigned char>(bytes[i]) < 0x80;
-    const std::size_t length = is_ascii ? 1 : character_length(bytes.substr(i));
-    if (length == 0) return i;
-    i += length;
-  }
-  return std::nullopt;
-}
-
 }  // namespace netsplit

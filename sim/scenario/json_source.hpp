@@ -65,8 +65,6 @@ constexpr bool is_json_digit(char c) { return c >= '0' && c <= '9'; }
 std::size_t number_length(std::string_view text);
 /// Bytes of the string that the text begins with, its quotes included. Without a closing quote: all.
 std::size_t string_length(std::string_view text);
-/// Where the first byte stands that is no UTF-8 (RFC 3629: no surrogates, nothing overlong).
-std::optional<std::size_t> first_invalid_utf8(std::string_view bytes);
 
 /// JSON as people write it, made strict: comments (//, /* */ and #) and commas before a closing bracket
 /// become spaces, so that lines and columns stay. Nothing when there are none.

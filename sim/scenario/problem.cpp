@@ -2,6 +2,7 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/characters.hpp"
+#include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/problem_text.hpp"
@@ -70,6 +71,17 @@ std::string text_of(const Problems& problems, Language language, std::string_vie
 }
 
 }  // namespace
+
+Problem problem_of(std::string file, const ReadError& error, Severity severity) {
+  return {std::move(file), Place{error.line, 0}, {}, error.message, error.hint, severity};
+}
+
+BadInput::BadInput(std::string file, const ReadError& error)
+    : BadInput([&] {
+        Problems problems;
+        problems.add(problem_of(std::move(file), error));
+        return problems;
+      }()) {}
 
 std::string printable(std::string_view text) {
   std::string result;

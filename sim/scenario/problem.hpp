@@ -36,6 +36,10 @@ struct Problem {
   std::string to_text(Language language) const;
 };
 
+struct ReadError;
+/// The error of a file that gives no bytes or no text.
+Problem problem_of(std::string file, const ReadError& error, Severity severity = Severity::error);
+
 /// All problems of one reading. Keeps the first `kKept` and counts the rest, so that a hostile file
 /// cannot fill the memory with them.
 class Problems {
@@ -71,6 +75,7 @@ class Problems {
 class BadInput : public std::runtime_error {
  public:
   explicit BadInput(Problems problems);
+  BadInput(std::string file, const ReadError& error);
   /// One error, for input that is no file: a flag, an argument. `where` names it ("--seed").
   BadInput(std::string where, UserText message, UserText hint = {});
   const Problems& problems() const { return problems_; }

@@ -1,5 +1,6 @@
 // Reads prices: bytes between zones, nodes and links by the hour, and processor time for messages.
 
+#include "sim/base/ascii.hpp"
 #include "sim/scenario/parts.hpp"
 
 #include "sim/base/say.hpp"
@@ -32,12 +33,6 @@ constexpr Money kDearestHour{1'000'000'000'000};
 
 BytePrice read_price(Reading& reading, const Spot& spot) {
   return BytePrice{reading.read_quantity(spot, Unit::byte_price, false).value_or(0)};
-}
-
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && text.front() == ' ') text.remove_prefix(1);
-  while (!text.empty() && text.back() == ' ') text.remove_suffix(1);
-  return text;
 }
 
 /// "east - west", "east -> west". A hyphen of a name has no spaces around it.

@@ -5,8 +5,6 @@
 
 namespace netsplit::sentence {
 
-inline constexpr Text file_too_large{"the file is larger than {} MiB, which is the limit",
-                                     "el archivo ocupa más de {} MiB, que es el límite"};
 inline constexpr Text kind_of_number{"a number", "un número"};
 inline constexpr Text kind_of_object{"an object", "un objeto"};
 inline constexpr Text kind_of_texts{"a list of texts", "una lista de textos"};
@@ -20,7 +18,6 @@ inline constexpr Text read_at_least{"{0} is too small: the least is {1}",
                                     "{0} es demasiado pequeño: el mínimo es {1}"};
 inline constexpr Text read_at_most{"{0} is too large: the most is {1}",
                                    "{0} es demasiado grande: el máximo es {1}"};
-inline constexpr Text file_missing{"there is no such file", "no existe ese archivo"};
 inline constexpr Text read_did_you_mean{"did you mean {}?", "¿quiso decir {}?"};
 inline constexpr Text read_expected{"expected {0}, found {1}", "se esperaba {0}, se encontró {1}"};
 inline constexpr Text read_field_missing{"{0} is missing: {1}", "falta {0}: {1}"};

@@ -66,7 +66,7 @@ void check_places(const Json& json, std::string_view text, const std::vector<std
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string bytes(reinterpret_cast<const char*>(data), size);
-  const std::string text = as_utf8(bytes);
+  const std::string text = decode_damaged_text(bytes);
   Problems problems;
   const auto json = read_json(bytes, "fuzz.json", problems);
   for (const Language language : {Language::english, Language::spanish}) {

@@ -4,13 +4,12 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
 
 #include "sim/base/encoding.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/scenario/title.hpp"
 #include "sim/trace/output_file.hpp"
@@ -18,12 +17,8 @@
 namespace netsplit::gui {
 namespace {
 
-std::string draft_file_text(const std::string& path) {
-  // A pipe cannot be read twice.
-  if (std::error_code none; !std::filesystem::is_regular_file(path, none)) return {};
-  std::ifstream in(path, std::ios::binary);
-  return as_utf8({std::istreambuf_iterator<char>(in), {}});
-}
+/// Empty for a pipe, which cannot be read twice.
+std::string draft_file_text(const std::string& path) { return read_text_file(path).value_or(""); }
 
 using ParamUses = std::map<std::string, std::vector<Json*>>;
 

@@ -2,8 +2,8 @@
 
 #include <boost/algorithm/hex.hpp>
 #include <cctype>
-#include <fstream>
 
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/page/verdict.hpp"
 #include "sim/clusters/advice/search/processes.hpp"
@@ -47,11 +47,8 @@ advice::Page page_so_far(const advice::Advice& advice, Language language) {
 
 /// A scenario with a syntax error has no tree, so its text must show what it is.
 bool has_keys_of_scenario(const std::string& path) {
-  constexpr std::size_t kHead = 100'000;
-  std::string head(kHead, '\0');
-  std::ifstream(path, std::ios::binary).read(head.data(), kHead);
-  // This also makes the keys of a file in UTF-16 readable.
-  std::erase(head, '\0');
+  constexpr std::size_t kLargestScenario = 4'000'000;
+  const std::string head = decode_damaged_text(read_file(path, {kLargestScenario}).value_or(""));
   return head.find("\"nodes\"") != std::string::npos && head.find("\"stack\"") != std::string::npos;
 }
 

@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <cstdlib>
-#include <fstream>
 #include <iterator>
 
 #include "sim/base/installed.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/pictures/colours.hpp"
 
 namespace netsplit::gui {
@@ -77,8 +77,7 @@ std::string shipped_engine(const LoadedPrograms& programs) {
   const char* named = std::getenv("NETSPLIT_ENGINE");
   const auto file = named != nullptr ? std::filesystem::path(named)
                                      : installed("share/netsplit/" + std::string(kEngineFile));
-  std::ifstream in(file, std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), {}};
+  return read_file(file.string()).value_or("");
 }
 
 std::string fill_page(std::string_view markup, const std::map<std::string_view, std::string>& gaps) {

@@ -4,6 +4,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include "sim/base/text.hpp"
 #include "sim/node/registry.hpp"
 #include "sim/pictures/icons.hpp"
 
@@ -48,7 +49,8 @@ std::string shipped_engine(const LoadedPrograms& programs);
 /// placeholder.
 std::string fill_page(std::string_view markup, const std::map<std::string_view, std::string>& gaps);
 
-/// Escapes a text for HTML elements and attributes.
-std::string html_text(std::string_view text);
+/// What each page says about a file that textOfFile() refuses. {0}: its name; {1}: the line.
+inline constexpr Text kFileIsNoText{"{0}, line {1}: this is not text in UTF-8. Save the file as UTF-8.",
+                                    "{0}, línea {1}: esto no es texto en UTF-8. Guarde el archivo como UTF-8."};
 
 }  // namespace netsplit::gui

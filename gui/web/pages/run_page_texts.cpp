@@ -6,6 +6,7 @@
 #include "gui/model/playback/long_run_words.hpp"
 #include "gui/model/playback/quiz_words.hpp"
 #include "gui/model/scene/scene.hpp"
+#include "gui/web/pages/embedded_assets.hpp"
 #include "gui/web/pages/run_page_data.hpp"
 #include "sim/course/words.hpp"
 #include "sim/sequence/sequence.hpp"
@@ -149,6 +150,7 @@ constexpr std::pair<std::string_view, Text> kPageTexts[] = {
     {"tooLarge",
      {"A page opens scenarios of at most {0} MB. Use the command line for this file.",
       "Una página abre escenarios de {0} MB como mucho. Use la línea de órdenes para este archivo."}},
+    {"notText", kFileIsNoText},
     {"noScenario",
      {"{0} is not a scenario. This page opens JSON files. Drop settings and logs on the start page.",
       "{0} no es un escenario. Esta página abre archivos JSON. Suelte los ajustes y los registros en la página de inicio."}},

@@ -3,9 +3,8 @@
 #include <fmt/format.h>
 
 #include <cstdlib>
-#include <fstream>
-#include <iterator>
 
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/trace/output_file.hpp"
@@ -15,7 +14,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr Text kUnreadable{"this file cannot be read", "no se puede leer este archivo"};
 constexpr Text kFolderNotMade{"this folder cannot be created: {}", "no se puede crear esta carpeta: {}"};
 
 std::string with_link_in_header(std::string page, const std::string& link) {
@@ -36,9 +34,9 @@ std::string application_link(const fs::path& page, const fs::path& folder) {
 }  // namespace
 
 std::string read_whole(const std::string& path) {
-  std::ifstream in(path, std::ios::binary);
-  if (!in || fs::is_directory(path)) throw BadInput(path, say(kUnreadable));
-  return {std::istreambuf_iterator<char>(in), {}};
+  auto bytes = read_file(path);
+  if (!bytes) throw BadInput(path, bytes.error());
+  return std::move(*bytes);
 }
 
 void make_folder(const fs::path& folder) {

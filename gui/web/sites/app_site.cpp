@@ -83,6 +83,7 @@ constexpr std::pair<std::string_view, Text> kAppTexts[] = {
     {"noFolder",
      {"The browser cannot read this dropped folder. Use the button “A folder”.",
       "El navegador no puede leer la carpeta que ha soltado. Use el botón «Una carpeta»."}},
+    {"notText", kFileIsNoText},
     {"tooLarge",
      {"A browser reads at most {0} MB in {1} files. Choose only the logs of the incident, or use the command line.",
       "Un navegador lee como mucho {0} MB en {1} archivos. Elija solo los registros del incidente o use la línea de órdenes."}},

@@ -8,6 +8,7 @@
 #include <utility>
 #include <variant>
 
+#include "gui/web/pages/embedded_assets.hpp"
 #include "gui/web/pages/page_json.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/display_names.hpp"
@@ -40,6 +41,7 @@ constexpr std::pair<std::string_view, Text> kSyllabusTexts[] = {
     {"handIn", course::words::hand_in},
     {"noHandout", course::words::no_handout},
     {"lessonsMissing", course::words::lessons_missing},
+    {"notText", kFileIsNoText},
     {"noProgram", course::words::no_program},
     {"programKept", course::words::program_kept},
     {"toResults", course::words::to_results},

@@ -41,6 +41,7 @@ constexpr std::pair<std::string_view, Text> kLabTexts[] = {
     {"close", {"Back to the program", "Volver al programa"}},
     {"allEvents", {"All events", "Todos los eventos"}},
     {"diagram", {"The sequence diagram of these events", "El diagrama de secuencia de estos eventos"}},
+    {"notText", kFileIsNoText},
     {"tooLarge", {"A program may have at most {0} kB.", "Un programa puede ocupar {0} kB como mucho."}},
     {"noPython",
      {"Python could not start, or has crashed. Reload the page, or use a current browser.",

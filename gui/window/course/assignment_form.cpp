@@ -75,7 +75,7 @@ void add_program_field(const Sheet& sheet, const FieldSlot& slot) {
     if (file.isEmpty()) return;
     const auto program = course::program_answer(file.toStdString());
     if (program) slot.keep(*program);
-    note->setText(desk.text(program ? course::program_note(*program) : say(course::words::no_program)));
+    note->setText(desk.text(program ? course::program_note(*program) : program.error()));
     note->show();
   });
 }

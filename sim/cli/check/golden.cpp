@@ -3,13 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
-#include <iterator>
 #include <map>
 
 #include "sim/base/encoding.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/parse_number.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/cli/scenario_files.hpp"
@@ -150,12 +149,12 @@ void add_rows(const ScenarioFile& file, const std::string& name, const std::stri
 }  // namespace
 
 std::vector<GoldenRow> read_golden(const std::string& table) {
-  std::ifstream in(table, std::ios::binary);
-  if (!in || fs::is_directory(table)) throw BadInput(table, say(kGoldenMissing));
-  const std::string text = as_utf8({std::istreambuf_iterator<char>(in), {}});
+  const auto text = read_text_file(table, {.takes_pipes = true});
+  if (!text && text.error().kind == ReadError::Kind::missing) throw BadInput(table, say(kGoldenMissing));
+  if (!text) throw BadInput(table, text.error());
   std::vector<GoldenRow> rows;
   Problems problems;
-  std::string_view rest = text;
+  std::string_view rest = *text;
   for (std::uint32_t number = 1; !rest.empty(); ++number) {
     const std::string_view line = take_line(rest);
     if (line.empty() || line[0] == '#') continue;

@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "sim/base/display.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
@@ -90,11 +91,8 @@ std::vector<const validation::Paper*> choose(const Arguments& arguments,
 /// The table alone, or a page with the table where its old one stood.
 std::string page_with(const std::string& table, const std::string& path) {
   std::string page = "\n" + table + "\n";
-  if (std::FILE* old = std::fopen(path.c_str(), "rb")) {
-    std::string text;
-    char buffer[4096];
-    for (std::size_t n = 0; (n = std::fread(buffer, 1, sizeof buffer, old)) > 0;) text.append(buffer, n);
-    std::fclose(old);
+  if (const auto old = read_file(path)) {
+    const std::string& text = *old;
     const auto begin = text.find(kTableBegins);
     const auto end = begin == std::string::npos ? begin : text.find(kTableEnds, begin);
     if (end != std::string::npos)

@@ -3,8 +3,6 @@
 #include <fmt/format.h>
 
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 #include <limits>
 
 #include "sim/base/characters.hpp"
@@ -25,6 +23,7 @@
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/scenario/json.hpp"
+#include "sim/scenario/json_source.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -66,21 +65,14 @@ std::uint64_t hash_of(const std::string& text, const std::string& where) {
   return *value;
 }
 
-/// The bytes of a file that is not larger than JSON may be; empty if there is none.
-std::string bytes_of(const std::string& path) {
-  std::error_code none;
-  if (!std::filesystem::is_regular_file(path, none) || std::filesystem::file_size(path, none) > kLargestFile)
-    return {};
-  std::ifstream in(path, std::ios::binary);
-  return as_utf8({std::istreambuf_iterator<char>(in), {}});
-}
-
 /// A report of `run --json` says how to repeat its run.
 Claimed read_report(const std::string& path, const Terminal& terminal) {
   Problems problems;
-  const std::string bytes = bytes_of(path), text = json_with_path_texts(bytes);
-  const bool has_bytes_as_names = text != bytes;
-  const auto report = has_bytes_as_names ? read_json(text, path, problems) : read_json_file(path, problems);
+  const auto bytes = read_json_bytes(path, problems);
+  if (!bytes) throw BadInput(std::move(problems));
+  // The oldest reports have the bytes of a file's name, which may be no UTF-8.
+  const bool has_bytes_as_names = bytes->starts_with('{') && !decode_text(*bytes);
+  const auto report = read_json(has_bytes_as_names ? json_with_path_texts(*bytes) : *bytes, path, problems);
   if (!report || problems.has_errors()) throw BadInput(std::move(problems));
   const auto text_at = [&](std::string_view name) {
     return wanted(*report, name, JsonKind::string, path).text();

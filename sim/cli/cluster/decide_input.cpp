@@ -53,7 +53,7 @@ std::vector<clusters::MembersAnswer> answers_of(const std::string& word, std::ve
   const std::string path = is_pasted ? "decide" : example_path(word), name = path == "-" ? "stdin" : path;
   const auto bytes = is_pasted ? word : read_json_bytes(path, problems);
   std::vector<clusters::MembersAnswer> answers;
-  if (bytes && is_cluster_log(as_utf8(*bytes))) {
+  if (bytes && is_cluster_log(decode_damaged_text(*bytes))) {
     for (logs::LoggedDecision& decision : logs::logged_decisions({name, *bytes})) {
       answers.push_back(std::move(decision.view));
       logged.push_back(std::move(decision.sentence));

@@ -133,8 +133,13 @@ std::optional<course::GivenAnswer> ask_field(const course::Handout::Field& field
     return option ? std::optional(course::option_answer(field, *option)) : std::nullopt;
   }
   if (field.kind == Kind::program) {
-    const auto accept = [](const std::string& line) { return line.empty() || course::program_answer(line); };
-    return course::program_answer(dialogue.ask(kSheetFilePrompt, accept, course::words::no_program));
+    while (true) {
+      const std::string file = dialogue.ask(kSheetFilePrompt, [](const std::string&) { return true; }, {});
+      if (file.empty()) return {};
+      const auto program = course::program_answer(file);
+      if (program) return *program;
+      dialogue.write(program.error(), Ink::yellow);
+    }
   }
   const auto accept = [&](const std::string& line) { return line.empty() || course::time_in(line, length); };
   const auto time = course::time_in(dialogue.ask(kSheetTimePrompt, accept, kMysteryTimeAgain), length);

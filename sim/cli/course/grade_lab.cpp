@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/parse_number.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
@@ -120,7 +122,7 @@ std::uint64_t hidden_seed(const std::filesystem::path& folder) {
 }
 
 UserText remark_on_seed(const std::filesystem::path& folder) {
-  const std::string drawn_by = read_text_file(folder / kSeedVersionFile, kLargestSeedFile).value_or("");
+  const std::string drawn_by = read_text_file((folder / kSeedVersionFile).string()).value_or("");
   return trimmed(drawn_by) == version() ? UserText{} : say(kOlderSeed, printable((folder / "seed.txt").string()));
 }
 

@@ -6,12 +6,12 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <iterator>
 #include <set>
 
 #include "sim/base/encoding.hpp"
 #include "sim/base/installed.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/suggest.hpp"
@@ -104,8 +104,7 @@ void check_name(const std::string& name) {
 }
 
 std::string text_of(const fs::path& path) {
-  std::ifstream in(path, std::ios::binary);
-  return {std::istreambuf_iterator<char>(in), {}};
+  return read_file(path.string()).value_or("");
 }
 
 bool has_whole_word(std::string_view text, std::string_view word) {
@@ -297,7 +296,7 @@ std::string with_course_name(const std::string& bytes, const std::string& name) 
   Problems ignored;
   auto wanted = read_json(bytes, "", ignored);
   if (!wanted || wanted->find("name") == nullptr) return bytes;
-  const std::string text = as_utf8(bytes), old = to_json_text(std::exchange((*wanted)["name"], name));
+  const std::string text = decode_text(bytes).value(), old = to_json_text(std::exchange((*wanted)["name"], name));
   for (auto at = text.find(old); at != std::string::npos; at = text.find(old, at + 1))
     if (std::string changed = std::string(text).replace(at, old.size(), json_quoted(name));
         read_json(changed, "", ignored) == wanted)

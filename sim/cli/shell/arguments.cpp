@@ -6,6 +6,7 @@
 #include <deque>
 #include <iterator>
 
+#include "sim/base/encoding.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
@@ -13,7 +14,6 @@
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/scenario/json_source.hpp"
 #include "sim/scenario/problem.hpp"
 
 namespace netsplit::cli {
@@ -72,7 +72,7 @@ void check_text(const Flag& flag, const std::string& value) {
   constexpr std::string_view kNamesOfFiles[] = {"FILE", "FOLDER", "DIR", "PAGE", "TABLE"};
   if (std::find(std::begin(kNamesOfFiles), std::end(kNamesOfFiles), flag.value) != std::end(kNamesOfFiles))
     return;
-  if (first_invalid_utf8(value))
+  if (!decode_text(value, Encoding{}))
     throw BadInput(std::string(flag.name), say(kFlagNotUtf8, shown(value)), say(kFlagNotUtf8Hint));
 }
 

@@ -8,11 +8,12 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
-#include <fstream>
+#include <sstream>
 #include <system_error>
 
 #include "sim/base/characters.hpp"
 #include "sim/base/display.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
@@ -169,7 +170,8 @@ std::string harmless(const Terminal& terminal, std::string_view text) {
 /// and for lines that are too long for a page.
 std::string quoted_line(const Problem& problem) {
   if (!problem.show_column || !problem.place.known()) return {};
-  std::ifstream in(problem.file, std::ios::binary);
+  constexpr std::size_t kLargestQuotedFile = 4'000'000;
+  std::istringstream in(read_text_file(problem.file, {kLargestQuotedFile}).value_or(""));
   std::string line;
   for (std::uint32_t l = 0; l < problem.place.line; ++l)
     if (!std::getline(in, line)) return {};

@@ -62,8 +62,7 @@ class HoconParser {
       : all_(all), here_{file.path, 1}, scope_(std::move(scope)) {
     all_.bytes += file.text.size();
     check_limits();
-    const std::string utf8 = from_windows_1252(as_utf8(file.text));
-    for (std::string_view rest = utf8; !rest.empty();) text_.append(take_line(rest)) += '\n';
+    for (std::string_view rest = file.text; !rest.empty();) text_.append(take_line(rest)) += '\n';
     rest_ = text_;
     // Typesafe Config goes by the extension too, but properties have no blocks.
     has_properties_ = file.syntax == SourceFile::Syntax::properties ||

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/base/encoding.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/config_get.hpp"
 #include "sim/clusters/config/formats.hpp"
@@ -20,8 +21,6 @@ constexpr Text kNoHoconElement{"this XML file has no element <hocon>",
                                "este archivo XML no tiene ningún elemento <hocon>"};
 constexpr Text kIsLog{"this is a log, not a settings file", "esto es un registro, no un archivo de ajustes"};
 constexpr Text kIsLogHint{"read it with `replay`", "léalo con `replay`"};
-constexpr Text kNotText{"this is not a text file of at most {} MiB",
-                        "esto no es un archivo de texto de {} MiB como máximo"};
 constexpr Text kIsSpring{
     "netsplit does not read Spring's settings, because only your code can pass them to Akka or Pekko",
     "netsplit no lee los ajustes de Spring, porque solo su código puede pasárselos a Akka o Pekko"};
@@ -74,11 +73,10 @@ constexpr Text kFormatNames[] = {
 
 /// An include can name any path. Devices and pipes count as missing, and the files of /proc as empty.
 std::optional<std::string> load_included(const std::string& path) {
-  std::error_code error;
-  if (path == "-" || !std::filesystem::is_regular_file(path, error)) return {};
-  if (std::filesystem::file_size(path, error) == 0) return "";
-  Problems unreadable;
-  return read_json_bytes(path, unreadable);
+  auto text = read_text_file(path, {kLargestFile});
+  if (text) return std::move(*text);
+  if (text.error().kind == ReadError::Kind::not_text) throw BadInput(printable(path), text.error());
+  return {};
 }
 
 /// Blanks all but the content of <hocon>, so that its lines keep their numbers.
@@ -106,14 +104,14 @@ SourceFile load_named(const std::string& path) {
   auto bytes = read_json_bytes(path, problems);
   if (!bytes) throw BadInput(std::move(problems));
   SourceFile file{path == "-" ? "stdin" : path, ""};
-  const std::string saved = as_utf8(std::move(*bytes));
-  if (is_cluster_log(saved) && !is_settings_name(path)) refuse_at({file.path}, say(kIsLog), say(kIsLogHint));
-  if (saved.size() > kMostConfigBytes || saved.find('\0') != std::string::npos)
-    refuse_at({file.path}, say(kNotText, kMostConfigBytes >> 20U));
+  if (is_cluster_log(decode_damaged_text(*bytes)) && !is_settings_name(path))
+    refuse_at({file.path}, say(kIsLog), say(kIsLogHint));
+  const auto text = decode_text(*bytes);
+  if (!text) throw BadInput(printable(file.path), text.error());
+  if (text->size() > kMostConfigBytes) refuse_at({file.path}, larger_than(kMostConfigBytes).message);
   // Text from a web page often has no-break spaces.
   constexpr std::string_view kNoBreakSpace = "\u00a0";
-  const std::string text = from_windows_1252(saved);
-  for (std::string_view rest = text; !rest.empty(); file.text += '\n')
+  for (std::string_view rest = *text; !rest.empty(); file.text += '\n')
     for (const char c : take_line(rest)) {
       file.text += c;
       if (file.text.ends_with(kNoBreakSpace))

@@ -41,7 +41,7 @@ bool is_log_file(const std::string& path) {
   std::string head(kHeadBytes, '\0');
   std::ifstream file(path, std::ios::binary);
   head.resize(static_cast<std::size_t>(file.read(head.data(), kHeadBytes).gcount()));
-  return is_cluster_log(as_utf8(std::move(head)));
+  return is_cluster_log(decode_damaged_text(head));
 }
 
 /// An archive is not unpacked to find out whether it has logs.

@@ -5,12 +5,14 @@
 #include <fstream>
 #include <iostream>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/encoding.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/settings.hpp"
+#include "sim/clusters/logs/log_text.hpp"
 #include "sim/clusters/logs/records.hpp"
 #include "sim/clusters/logs/streams.hpp"
-#include "sim/scenario/sentences.hpp"
 #include "sim/scenario/shipped.hpp"
 
 namespace netsplit::logs {
@@ -48,33 +50,30 @@ bool is_usual_settings(const std::string& path) {
   return std::ranges::count(kUsualSettings, fs::path(path).filename().string()) > 0;
 }
 
-/// Returns the byte order mark that a text in UTF-16 has or lacks. Empty for other texts.
-std::string_view utf16_mark(std::string_view head) {
-  if (head.starts_with("\xff\xfe") || (head.size() > 1 && head[0] != 0 && head[1] == 0)) return "\xff\xfe";
-  return head.starts_with("\xfe\xff") || (head.size() > 1 && head[0] == 0 && head[1] != 0) ? "\xfe\xff" : "";
-}
-
 /// Whether the text is JSON, but not one object in each line. Such lines can be mixed with plain ones.
 bool is_json_document(std::string_view head) {
-  constexpr std::string_view kBlanks = " \t\r\n";
-  const auto trimmed = [&](std::string_view text) {
-    return text.substr(std::min(text.find_first_not_of(kBlanks), text.size()));
-  };
-  head = trimmed(head);
+  head = trimmed_start(head);
   while (head.find_first_of(kCommentSigns) == 0)
-    head = trimmed(head.substr(std::min(head.find('\n'), head.size())));
+    head = trimmed_start(head.substr(std::min(head.find('\n'), head.size())));
   const bool is_array = head.starts_with('[');
-  if (is_array) head = trimmed(head.substr(1));
-  if (!head.starts_with('{') || !trimmed(head.substr(1)).starts_with('"')) return false;
+  if (is_array) head = trimmed_start(head.substr(1));
+  if (!head.starts_with('{') || !trimmed_start(head.substr(1)).starts_with('"')) return false;
   const std::string_view first = head.substr(0, head.find_first_of("\r\n"));
-  return is_array || first[first.find_last_not_of(kBlanks)] != '}' ||
-         trimmed(head.substr(first.size())).empty();
+  return is_array || !trimmed(first).ends_with('}') ||
+         trimmed_start(head.substr(first.size())).empty();
 }
 
 /// Whether the first block of a file has no text. A crashed host can leave a file of zeros.
 bool is_blank(std::string_view head) {
   using std::string_view_literals::operator""sv;
   return head.find_first_not_of(" \t\r\n\0"sv) == std::string_view::npos;
+}
+
+/// logrotate's copytruncate can leave zeros before the first line. Zeros within that line mean a binary file, or
+/// UTF-16 without its mark.
+bool begins_with_text(std::string_view head) {
+  const std::string_view first = head.substr(std::min(head.find_first_not_of('\0'), head.size()));
+  return first.find('\0') >= first.find('\n');
 }
 
 /// Whether a last line without a line end stops in the middle. Its addresses may then be cut too.
@@ -119,10 +118,6 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
   constexpr std::uint64_t kLastHeaderLine = 6;
   std::optional<CsvHeader> header;
   std::uint64_t number = 0, first_of_row = 0, first_damaged = 0;
-  // logrotate's copytruncate can leave zeros before the first line. Zeros within that line mean a binary
-  // file.
-  const std::string_view first = head.substr(std::min(head.find_first_not_of('\0'), head.size()));
-  const bool is_text = first.find('\0') > first.find('\n');
   std::string row;
   const auto end_row = [&] {
     LogRecord record = header->record_of(std::exchange(row, {}));
@@ -130,7 +125,7 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
     splitter.add_record(record);
   };
   const auto add = [&](std::string_view line) {
-    if (++number > 1 && is_text && first_damaged == 0 && line.find('\0') != std::string_view::npos)
+    if (++number > 1 && first_damaged == 0 && line.find('\0') != std::string_view::npos)
       first_damaged = number;
     if (!header) {
       if (number <= kLastHeaderLine) header = csv_header(line);
@@ -178,17 +173,8 @@ std::optional<UnreadProduct> unread_product_in(std::string_view head) {
 }
 
 /// Returns why a part was not read, or an empty text.
-UserText read_text(const std::string& name, std::string_view head, const Blocks& raw,
-                   StreamSplitter& splitter, Logs& logs) {
-  if (is_blank(head)) logs.empty_files.push_back(name);
-  const std::string mark(utf16_mark(head));
-  std::string converted;
-  const auto decoded = [&](std::string_view block) {
-    if (!mark.empty() && !block.empty()) block = converted = as_utf8(mark + std::string(block));
-    return block.substr(block.starts_with("\ufeff") ? 3 : 0);
-  };
-  const Blocks rest = [&] { return decoded(raw()); };
-  head = decoded(head);
+UserText read_records(const std::string& name, std::string_view head, const Blocks& rest,
+                      StreamSplitter& splitter, Logs& logs) {
   if (!logs.unread_product) logs.unread_product = unread_product_in(head);
   splitter.begin_file(name);
   if (!is_json_document(head)) return read_lines(head, rest, splitter);
@@ -202,6 +188,24 @@ UserText read_text(const std::string& name, std::string_view head, const Blocks&
   if (!error) return {};
   return error->is_too_long ? say(kLongRecord, error->line, kLongestRecord >> 20U)
                             : say(kBrokenJson, error->line);
+}
+
+/// Adds a warning for each kind of damage.
+void read_log(const std::string& name, std::string_view first_bytes, const Blocks& bytes, StreamSplitter& splitter,
+              Logs& logs, Problems& warnings) {
+  LogText text(first_bytes, bytes);
+  const std::string_view head = text.next();
+  if (is_blank(head)) logs.empty_files.push_back(name);
+  if (!begins_with_text(head)) {
+    warnings.add(problem_of(printable(name), not_text_at(1), Severity::warning));
+    logs.lacks_lines = true;
+    return;
+  }
+  if (const UserText lost = read_records(name, head, [&] { return text.next(); }, splitter, logs); !lost.empty()) {
+    warnings.add({printable(name), {}, "", lost, {}, Severity::warning});
+    logs.lacks_lines = true;
+  }
+  if (text.bad_line() != 0) warnings.add(problem_of(printable(name), not_text_at(text.bad_line()), Severity::warning));
 }
 
 }  // namespace
@@ -224,7 +228,7 @@ LogFiles find_log_files(const std::vector<std::string>& paths) {
   for (const std::string& word : paths) {
     const std::string path = example_path(word);
     std::error_code error;
-    if (path != "-" && !fs::exists(path, error)) throw BadInput(printable(path), say(sentence::file_missing));
+    if (path != "-" && !fs::exists(path, error)) throw BadInput(printable(path), say(kFileMissing));
     for (const std::string& file : fs::is_directory(path, error) ? files_below(path) : std::vector{path}) {
       if (!config::is_settings_name(file)) found.logs.push_back(file);
       else if (file == path || is_usual_settings(file)) found.settings.push_back(file);
@@ -249,8 +253,7 @@ Logs read_logs(const std::vector<std::string>& paths, Problems& warnings,
       return block;
     };
     if (is_usual_settings(name)) warn(name, say(kPackedSettings));
-    else if (warn(name, read_text(name, counted(head), [&] { return counted(rest()); }, splitter, logs)))
-      logs.lacks_lines = true;
+    else read_log(name, counted(head), [&] { return counted(rest()); }, splitter, logs, warnings);
   };
   for (const std::string& path : paths) {
     std::ifstream file;
@@ -273,9 +276,9 @@ Logs read_logs(const std::vector<std::string>& paths, Problems& warnings,
 Logs read_log_texts(const std::vector<config::SourceFile>& files) {
   Logs logs;
   StreamSplitter splitter(logs);
+  Problems ignored;
   for (const config::SourceFile& file : files)
-    if (!read_text(file.path, file.text, [] { return std::string_view{}; }, splitter, logs).empty())
-      logs.lacks_lines = true;
+    read_log(file.path, file.text, [] { return std::string_view{}; }, splitter, logs, ignored);
   splitter.finish();
   return logs;
 }

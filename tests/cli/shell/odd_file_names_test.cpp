@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/base/encoding.hpp"
 #include "sim/scenario/json_source.hpp"
 #include "tests/cli/program.hpp"
 #include "tests/support/catch.hpp"
@@ -30,8 +31,8 @@ Ended works(const std::vector<std::string>& words, const Calling& calling = {}) 
   const Ended ended = call(words, calling);
   INFO(words.front() << ": " << ended.out << ended.err);
   CHECK(ended.code == 0);
-  CHECK_FALSE(netsplit::first_invalid_utf8(ended.out));
-  CHECK_FALSE(netsplit::first_invalid_utf8(ended.err));
+  CHECK(netsplit::decode_text(ended.out));
+  CHECK(netsplit::decode_text(ended.err));
   return ended;
 }
 
@@ -59,7 +60,7 @@ TEST_CASE("what the verbs write of a file whose name is no UTF-8 can be read") {
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder.path())) {
     if (!entry.is_regular_file() || entry.path().extension() == ".sqlite") continue;
     INFO(entry.path().filename().string());
-    CHECK_FALSE(netsplit::first_invalid_utf8(text_of(entry.path().string())));
+    CHECK(netsplit::decode_text(text_of(entry.path().string())));
   }
 }
 
@@ -73,7 +74,7 @@ TEST_CASE("results and reports of earlier versions, which have such a name byte 
                                          name = replace(name, '\xF1', CAST(x'f1' AS TEXT)))") == 1);
     CHECK(db.exec(R"(UPDATE batch SET plan = replace(plan, '\\xF1', CAST(x'f1' AS TEXT)))") == 1);
     const std::string plan = db.execAndGet("SELECT plan FROM batch").getString();
-    REQUIRE(netsplit::first_invalid_utf8(plan));
+    REQUIRE_FALSE(netsplit::decode_text(plan));
   }
   for (const char* verb : {"compare", "verify", "batch"}) works({verb, results});
 
@@ -81,7 +82,7 @@ TEST_CASE("results and reports of earlier versions, which have such a name byte 
   const std::string quoted = "$'" + folder.path() + "/Espa\\\\361a/Espa\\\\361a.json'";
   REQUIRE(has(report, quoted));
   report = replaced(report, quoted, "'" + file + "'");
-  REQUIRE(netsplit::first_invalid_utf8(report));
+  REQUIRE_FALSE(netsplit::decode_text(report));
   works({"verify", folder.file("old.json", report)});
 }
 

@@ -4,8 +4,8 @@ import { palette } from "../shared/canvas.js";
 import { cardOf } from "../shared/cards.js";
 import { all, element, made, renew } from "../shared/elements.js";
 import { hasEngine } from "../shared/engine_script.js";
-import { offerFile } from "../shared/files.js";
-import { packedForLink, shareLink, textOfFile } from "../shared/links.js";
+import { offerFile, textOfFile } from "../shared/files.js";
+import { packedForLink, shareLink } from "../shared/links.js";
 import { inLanguage, pick, showSiteTexts, site, takeLanguage, text } from "../shared/site_texts.js";
 import { valueInLink } from "../shared/unpacking.js";
 import { Crew } from "./crew.js";
@@ -99,8 +99,10 @@ async function examine(cluster, crew) {
   const ask = await crew.first, { system, files, flags } = cluster;
   const input = await ask({ step: "read", ...(files ? { paths: await storeFiles(files, ask) } : { system, values: cluster.values }) });
   if (input.isSheet || input.isScenario) {
+    const file = files[0].path.split("/").pop(), { content, badLine } = await textOfFile(files[0].blob);
+    if (badLine) throw new Error(text("notText", file, badLine));
     // Pages on a disk may share no storage. The next page removes the file from its address at once.
-    const packed = await packedForLink({ file: files[0].path.split("/").pop(), text: await textOfFile(files[0].blob) });
+    const packed = await packedForLink({ file, text: content });
     return location.replace(inLanguage((input.isSheet ? "course/index.html#" : "run.html#open=&") + "dropped=" + packed));
   }
   const shared = { system, values: (cluster.values = input.values), flags };

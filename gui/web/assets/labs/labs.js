@@ -2,7 +2,7 @@
 
 import { all, element, made, renew } from "../shared/elements.js";
 import { engineAddress, hasEngine } from "../shared/engine_script.js";
-import { offerFile } from "../shared/files.js";
+import { offerFile, textOfFile } from "../shared/files.js";
 import { inLanguage, pick, showSiteTexts, site, takeLanguage, text } from "../shared/site_texts.js";
 import { beginEditor, codeText, openCode, showCode } from "./code_editor.js";
 
@@ -155,7 +155,11 @@ for (const e of all("[data-language]")) e.addEventListener("click", () => (locat
 element("file").addEventListener("change", async ({ target }) => {
   const [file] = target.files;
   if (file?.size > LARGEST_CODE) alert(text("tooLarge", LARGEST_CODE / 1000));
-  else if (file) replaceCode(await file.text());
+  else if (file) {
+    const { content, badLine } = await textOfFile(file);
+    if (badLine) alert(text("notText", file.name, badLine));
+    else replaceCode(content);
+  }
   target.value = "";
 });
 element("labs").addEventListener("change", ({ target }) => (location.hash = inLanguage("#lab=" + encodeURIComponent(target.value))));

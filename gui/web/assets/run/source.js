@@ -2,7 +2,7 @@
 
 import { numberLines } from "../shared/editor.js";
 import { element } from "../shared/elements.js";
-import { textOfFile } from "../shared/links.js";
+import { textOfFile } from "../shared/files.js";
 import { showOpened } from "./address.js";
 import { fill, run } from "./data.js";
 import { change, complain, inTurn, live, runAgain } from "./live.js";
@@ -40,8 +40,9 @@ async function runText(file) {
 async function takeFile(file) {
   if (!file) return;
   if (file.size > LARGEST_SCENARIO * 1e6) return complain(run.texts.tooLarge.map((words) => fill(words, [LARGEST_SCENARIO])));
-  const content = await textOfFile(file);
-  if (content.includes("\0") || !content.includes("{")) return complain(run.texts.noScenario.map((words) => fill(words, [file.name])));
+  const { content, badLine } = await textOfFile(file);
+  if (badLine) return complain(run.texts.notText.map((words) => fill(words, [file.name, badLine])));
+  if (!content.includes("{")) return complain(run.texts.noScenario.map((words) => fill(words, [file.name])));
   element("text").value = content;
   await runText(file.name);
 }

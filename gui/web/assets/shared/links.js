@@ -25,18 +25,3 @@ export async function shareLink(link) {
     return "linkInAddress";
   }
 }
-
-/**
- * Reads UTF-8, UTF-16 and Windows-1252, as the command line does.
- * @param {Blob} file
- * @returns {Promise<string>}
- */
-export async function textOfFile(file) {
-  const bytes = new Uint8Array(await file.arrayBuffer()), [first, second] = bytes;
-  const encoding = first === 0xff || second === 0 ? "utf-16le" : first === 0xfe || first === 0 ? "utf-16be" : "utf-8";
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("windows-1252").decode(bytes);
-  }
-}

@@ -1,6 +1,7 @@
 // A student's sheet of an assignment, and the file to hand in. sim/course/handout.hpp has the same rules.
 
 import { offerAnswers } from "../shared/answer_file.js";
+import { textOfFile } from "../shared/files.js";
 import { valueInLink } from "../shared/unpacking.js";
 import { chartOf, roundTime, selectField } from "./exercise.js";
 import { answerTables, joinedTable } from "./syllabus.js";
@@ -28,7 +29,10 @@ function fileField(accept, largest, take) {
   const input = Object.assign(made("input", ""), { type: "file", accept });
   input.addEventListener("change", async () => {
     const [file] = input.files;
-    if (file) take(file.size > largest ? "" : await file.text(), file.name);
+    if (!file) return;
+    const { content, badLine } = await textOfFile(file.size > largest ? new Blob() : file);
+    if (badLine) alert(text("notText", file.name, badLine));
+    else take(content, file.name);
     input.value = "";
   });
   return input;
