@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <boost/locale/utf.hpp>
 
 #include "sim/base/parse_number.hpp"
 
@@ -15,24 +16,12 @@ unsigned byte_at(std::string_view text, std::size_t i) {
 
 }  // namespace
 
-std::size_t character_length(std::string_view text) {
-  const unsigned first = byte_at(text, 0), second = byte_at(text, 1);
-  if (first < 0x80) return text.empty() ? 0 : 1;
-  std::size_t length = 0;
-  if (first >= 0xC2 && first <= 0xDF) {
-    length = 2;
-  } else if (first >= 0xE0 && first <= 0xEF) {
-    const bool overlong = first == 0xE0 && second < 0xA0;
-    const bool surrogate = first == 0xED && second >= 0xA0;
-    length = overlong || surrogate ? 0 : 3;
-  } else if (first >= 0xF0 && first <= 0xF4) {
-    const bool overlong = first == 0xF0 && second < 0x90;
-    const bool beyond = first == 0xF4 && second >= 0x90;
-    length = overlong || beyond ? 0 : 4;
-  }
-  for (std::size_t i = 1; i < length; ++i)
-    if ((byte_at(text, i) & 0xC0U) != 0x80U) return 0;
-  return length;
+Utf8Character first_character(std::string_view text) {
+  namespace utf = boost::locale::utf;
+  const char* end = text.data();
+  const utf::code_point code = utf::utf_traits<char>::decode(end, text.data() + text.size());
+  if (code == utf::illegal || code == utf::incomplete) return {};
+  return {code, static_cast<std::size_t>(end - text.data())};
 }
 
 std::size_t control_length(std::string_view text) {

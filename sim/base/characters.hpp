@@ -8,9 +8,13 @@
 
 namespace netsplit {
 
-/// Bytes of the character that the text begins with (RFC 3629: no surrogates, nothing overlong); 0 if it
-/// begins with none, or is empty.
-std::size_t character_length(std::string_view text);
+struct Utf8Character {
+  char32_t code = U'\uFFFD';
+  /// 0 if the text begins with no character (RFC 3629: no surrogates, nothing overlong), or is empty.
+  std::size_t bytes = 0;
+};
+Utf8Character first_character(std::string_view text);
+inline std::size_t character_length(std::string_view text) { return first_character(text).bytes; }
 
 /// Bytes of the control character that the text begins with; 0 if it begins with none. Control characters are
 /// those of ASCII and Latin-1, the separators of lines and paragraphs, and those that reverse the order of
@@ -23,7 +27,7 @@ std::string path_text(std::string_view path);
 /// The file name of which path_text() made this text.
 std::string path_of_text(std::string_view text);
 
-/// A JSON document of an earlier version, which wrote file names byte by byte: the same document in UTF-8,
+/// A stored JSON document that has file names byte by byte: the same document in UTF-8,
 /// with these names as path_text() has them.
 std::string json_with_path_texts(std::string_view document);
 

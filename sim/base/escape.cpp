@@ -11,9 +11,9 @@
 
 namespace netsplit {
 
-std::string xml_escaped(std::string_view text) {
+std::string html_escaped(std::string_view text) {
   std::string out;
-  for (const char c : one_line(text)) {
+  for (const char c : text) {
     switch (c) {
       case '&': out += "&amp;"; break;
       case '<': out += "&lt;"; break;
@@ -21,10 +21,33 @@ std::string xml_escaped(std::string_view text) {
       case '"': out += "&quot;"; break;
       default: out += c;
     }
-    // XML also lacks U+FFFE and U+FFFF. They become U+FFFD.
+    // XML lacks U+FFFE and U+FFFF. They become U+FFFD.
     if (out.ends_with("\xEF\xBF\xBE") || out.ends_with("\xEF\xBF\xBF")) out.back() = '\xBD';
   }
   return out;
+}
+
+std::string xml_escaped(std::string_view text) { return html_escaped(one_line(text)); }
+
+void add_quoted(std::string& out, std::string_view text, JsonPlace place) {
+  const bool is_in_script = place == JsonPlace::script;
+  out += '"';
+  for (const char c : text) {
+    const auto byte = static_cast<unsigned char>(c);
+    switch (c) {
+      case '"': out += "\\\""; break;
+      case '\\': out += "\\\\"; break;
+      case '\n': out += "\\n"; break;
+      case '\r': out += "\\r"; break;
+      case '\t': out += "\\t"; break;
+      default:
+        if (byte < 0x20 || (is_in_script && (c == '<' || c == '>' || c == '&'))) out += fmt::format("\\u{:04x}", byte);
+        else out += c;
+    }
+    if (is_in_script && byte >= 0x80 && (out.ends_with("\u2028") || out.ends_with("\u2029")))
+      out.replace(out.size() - 3, 3, out.ends_with("\u2028") ? "\\u2028" : "\\u2029");
+  }
+  out += '"';
 }
 
 std::string one_line(std::string_view text) {

@@ -1,14 +1,22 @@
 #pragma once
 // Texts inside markup: what a reader of XML, SVG or Markdown would take for its own signs is escaped.
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 
 namespace netsplit {
 
-/// For texts and attributes in quotation marks: & < > ". Control characters become spaces: XML has none, not
-/// even escaped.
+/// For texts, and for attributes in double quotes: & < > ". It keeps line breaks.
+std::string html_escaped(std::string_view text);
+
+/// The same, but control characters become spaces: XML has none, not even escaped.
 std::string xml_escaped(std::string_view text);
+
+/// Where a text of JSON will stand.
+enum class JsonPlace : std::uint8_t { file, script };
+/// Appends the text in quotation marks, on one line. For a script, it also escapes < > & U+2028 and U+2029.
+void add_quoted(std::string& out, std::string_view text, JsonPlace place = JsonPlace::file);
 
 /// For formats in which a line is a thing of its own: what ends one there, and all other control characters,
 /// become spaces.

@@ -75,9 +75,8 @@ std::variant<Duration, UserText> read_time(std::string_view written) {
   // The no-break space, which may come with what was copied from elsewhere.
   for (std::size_t at = text.find("\xc2\xa0"); at != std::string::npos; at = text.find("\xc2\xa0"))
     text.replace(at, 2, " ");
-  const auto first = text.find_first_not_of(' ');
-  if (first == std::string::npos) return say(kNoTypedTime);
-  text = text.substr(first, text.find_last_not_of(' ') + 1 - first);
+  text = std::string(trimmed(text));
+  if (text.empty()) return say(kNoTypedTime);
   if (has_ambiguous_comma(text)) return std::get<UserText>(read_time_piece(text));
   std::replace(text.begin(), text.end(), ',', '.');
   const bool is_clock = text.find(':') != std::string::npos;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
@@ -110,7 +111,7 @@ std::string to_text(const Grid& grid, bool colour, Language language, std::size_
       const char* const ink = mark == sentence::table_best.in(language) ? "\x1b[32m" : "\x1b[31m";
       line.append(kColumnGap, ' ').append(colour ? ink + mark + "\x1b[0m" : mark);
     }
-    text.append(line, 0, line.find_last_not_of(' ') + 1).append("\n");
+    text.append(trimmed_end(line, " ")).append("\n");
   }
   return text;
 }

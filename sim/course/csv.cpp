@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/escape.hpp"
 #include "sim/base/read_file.hpp"
 #include "sim/scenario/problem.hpp"
@@ -42,10 +43,8 @@ std::vector<Cells> csv_rows(std::string_view text) {
 }
 
 std::string plain_cell(const std::string& cell) {
-  const std::size_t begin = cell.find_first_not_of(' ');
-  if (begin == std::string::npos) return {};
-  const std::string text = cell.substr(begin, cell.find_last_not_of(' ') + 1 - begin);
-  return text[0] == '\'' && text.find_first_of("=+-@", 1) == 1 ? text.substr(1) : text;
+  const std::string text(trimmed(cell, " "));
+  return text.starts_with('\'') && text.find_first_of("=+-@", 1) == 1 ? text.substr(1) : text;
 }
 
 std::string csv_line(Cells row, Language language) {

@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "sim/base/ascii.hpp"
+#include "sim/base/escape.hpp"
 
 namespace netsplit::course {
 namespace {
@@ -122,17 +123,6 @@ std::string html_of(std::string_view markup) {
     html += fmt::format(fmt::runtime(kElements[static_cast<std::size_t>(span.kind)]), html_escaped(span.text),
                         html_escaped(span.address));
   return html + "</p>";
-}
-
-std::string html_escaped(std::string_view text) {
-  std::string html;
-  for (const char c : text)
-    html += c == '&'   ? "&amp;"
-            : c == '<' ? "&lt;"
-            : c == '>' ? "&gt;"
-            : c == '"' ? "&quot;"
-                       : std::string(1, c);
-  return html;
 }
 
 }  // namespace netsplit::course

@@ -26,7 +26,5 @@ UserText as_markup(const UserText& text);
 std::string plain_text(const TextSpan& span);
 UserText plain_text(const UserText& markup);
 std::string html_of(std::string_view markup);
-/// For text and for attributes in double quotes.
-std::string html_escaped(std::string_view text);
 
 }  // namespace netsplit::course

@@ -143,7 +143,7 @@ class ListReader {
     bool follows_gap = false;
     for (std::string_view rest = table_.text(); !rest.empty();) {
       std::string line(take_line(rest));
-      line.erase(line.find_last_not_of(",; \t") + 1).erase(0, line.find_first_not_of(",; \t"));
+      line = std::string(trimmed(line, ",; \t"));
       std::erase(line, '"');
       const std::string name = without_list_sign(course::plain_cell(course::tidy_spaces(line)));
       if (name == "sep=" || name.starts_with('#')) continue;

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/base/display.hpp"
+#include "sim/base/escape.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/markup.hpp"
 #include "sim/words/words.hpp"
@@ -167,17 +168,17 @@ std::string grid_html(const Marks& marks, Language language) {
   for (const Marks::Student* student : ranking)
     html += fmt::format(R"(<th class="{0}"><a href="#s{1}" title="{2}">{1}</a></th>)",
                         student->remarks.empty() ? "" : "look", student->number,
-                        course::html_escaped(student->person.name));
+                        html_escaped(student->person.name));
   html += fmt::format("<td>{}</td></tr>\n", kFullColumn.in(language));
   const auto weakest = weakest_item(marks);
   for (std::size_t item = 0; item < marks.items.size(); ++item) {
     html += fmt::format("<tr class=\"{}\"><th>{}</th>", weakest == item ? "weakest" : "",
-                        course::html_escaped(item_label(marks.items[item], language)));
+                        html_escaped(item_label(marks.items[item], language)));
     for (const Marks::Student* student : ranking) {
       const Mark& mark = student->marks[item];
       html += fmt::format(R"(<td><i role="img" class="{}" aria-label="{}" title="{}"></i></td>)",
                           look_of(mark).style, look_of(mark).says.in(language),
-                          course::html_escaped(mark.reason.in(language)));
+                          html_escaped(mark.reason.in(language)));
     }
     html += fmt::format("<td><b>{}</b></td></tr>\n", full_in(marks, item));
   }
@@ -192,8 +193,8 @@ std::string grid_html(const Marks& marks, Language language) {
 std::string list_html(const std::string& id, const UserText& title, const std::vector<std::string>& lines,
                       Language language) {
   std::string html =
-      fmt::format("<section id=\"{}\"><h2>{}</h2><ul>\n", id, course::html_escaped(title.in(language)));
-  for (const std::string& line : lines) html += "<li>" + course::html_escaped(line) + "</li>\n";
+      fmt::format("<section id=\"{}\"><h2>{}</h2><ul>\n", id, html_escaped(title.in(language)));
+  for (const std::string& line : lines) html += "<li>" + html_escaped(line) + "</li>\n";
   return lines.empty() ? "" : html + "</ul></section>\n";
 }
 
@@ -271,9 +272,9 @@ std::string marks_page(const Marks& marks, Language language, bool has_worksheet
 <main><p class="talk">{6}</p>
 )",
                   language == Language::spanish ? "es" : "en", kMarksTitle.in(language),
-                  course::html_escaped(marks.name), kMarksStyle,
+                  html_escaped(marks.name), kMarksStyle,
                   has_worksheet ? fmt::format("<a href=\"moodle.csv\">{}</a>", kMoodleLink.in(language)) : "",
-                  kCsvLink.in(language), course::html_escaped(headline(marks).in(language)));
+                  kCsvLink.in(language), html_escaped(headline(marks).in(language)));
   html += grid_html(marks, language) +
           list_html("look", say(kNeedsALook), all_in(remarks_of(marks), language), language);
   for (const Marks::Student& student : marks.students)

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/escape.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/course/markup.hpp"
@@ -100,7 +101,7 @@ bool Worksheet::fill(std::size_t person, double share, const std::vector<std::st
   if (!course::plain_cell(row[grade_]).empty()) return decimal_in(row[grade_]) == decimal_in(grade);
   row[grade_] = grade;
   if (feedback_ && course::plain_cell(row[*feedback_]).empty())
-    for (const std::string& line : feedback) row[*feedback_] += "<p>" + course::html_escaped(line) + "</p>";
+    for (const std::string& line : feedback) row[*feedback_] += "<p>" + html_escaped(line) + "</p>";
   return true;
 }
 

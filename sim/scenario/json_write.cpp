@@ -1,5 +1,6 @@
 // Writes JSON by hand: a library would turn numbers into doubles and lose how they were written.
 
+#include "sim/base/escape.hpp"
 #include "sim/scenario/json.hpp"
 
 #include "sim/base/invariant.hpp"
@@ -15,44 +16,22 @@ namespace {
 
 constexpr std::size_t kNoLimit = std::string::npos;
 
-/// How one line is set: the canonical form, the form for people, or that of reports.
+/// How one line is set: the canonical form, or the form for people.
 struct LineStyle {
   std::string_view comma;
   std::string_view colon;
   bool canonical_numbers;
-  /// \b and \f instead of their numbers.
-  bool short_escapes;
 };
-constexpr LineStyle kCanonicalLine{",", ":", true, false};
-constexpr LineStyle kPeopleLine{", ", ": ", false, false};
-constexpr LineStyle kReportLine{", ", ": ", false, true};
+constexpr LineStyle kCanonicalLine{",", ":", true};
+constexpr LineStyle kPeopleLine{", ", ": ", false};
 
 /// A text that would make `out` longer than `limit` bytes is not looked at: `out` just gets longer.
-void append_quoted(std::string& out, std::string_view text, const LineStyle& style,
-                   std::size_t limit = kNoLimit) {
+void append_quoted(std::string& out, std::string_view text, std::size_t limit) {
   if (limit != kNoLimit && out.size() + text.size() > limit) {
     out.append(limit + 1, '"');
     return;
   }
-  out += '"';
-  for (const char c : text) {
-    switch (c) {
-      case '"': out += "\\\""; break;
-      case '\\': out += "\\\\"; break;
-      case '\n': out += "\\n"; break;
-      case '\r': out += "\\r"; break;
-      case '\t': out += "\\t"; break;
-      default:
-        if (style.short_escapes && (c == '\b' || c == '\f')) {
-          out += c == '\b' ? "\\b" : "\\f";
-        } else if (static_cast<unsigned char>(c) < 0x20) {
-          out += fmt::format("\\u{:04x}", static_cast<unsigned>(c));
-        } else {
-          out += c;
-        }
-    }
-  }
-  out += '"';
+  add_quoted(out, text);
 }
 
 /// Appends on one line. Stops early, with too much written, once `out` is longer than `limit` bytes.
@@ -60,7 +39,7 @@ void append_line(std::string& out, const Json& json, const LineStyle& style, std
   switch (json.kind()) {
     case JsonKind::null: out += "null"; return;
     case JsonKind::boolean: out += json.boolean() ? "true" : "false"; return;
-    case JsonKind::string: append_quoted(out, json.text(), style, limit); return;
+    case JsonKind::string: append_quoted(out, json.text(), limit); return;
     case JsonKind::number:
       if (style.canonical_numbers) out += canonical_number(json.number_text());
       else out += json.number_text();
@@ -84,7 +63,7 @@ void append_line(std::string& out, const Json& json, const LineStyle& style, std
   for (const JsonMember& member : json.members()) {
     if (!first) out += style.comma;
     first = false;
-    append_quoted(out, member.key, style, limit);
+    append_quoted(out, member.key, limit);
     if (out.size() > limit) return;
     out += style.colon;
     append_line(out, member.value, style, limit);
@@ -126,7 +105,7 @@ void append_pretty(std::string& out, const Json& json, const LineStyle& style, s
       out += (first ? "\n" : ",\n") + indent;
       first = false;
       std::string name;
-      append_quoted(name, member.key, style);
+      add_quoted(name, member.key);
       name += style.colon;
       out += name;
       append_pretty(out, member.value, style, width, depth + 1, indent.size() + code_points(name));
@@ -197,7 +176,7 @@ std::string canonical_number(std::string_view number) {
 
 std::string json_quoted(std::string_view text) {
   std::string out;
-  append_quoted(out, text, kCanonicalLine);
+  add_quoted(out, text);
   return out;
 }
 
@@ -215,7 +194,7 @@ std::string to_pretty_json(const Json& value, std::size_t width) {
 
 std::string to_report_json(const Json& value) {
   std::string out;
-  append_pretty(out, value, kReportLine, 0, 0, 0);
+  append_pretty(out, value, kPeopleLine, 0, 0, 0);
   return out + "\n";
 }
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/because.hpp"
 #include "sim/base/connection_end.hpp"
+#include "sim/base/escape.hpp"
 #include "sim/base/lane.hpp"
 #include "sim/trace/json_object.hpp"
 

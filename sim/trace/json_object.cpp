@@ -1,4 +1,5 @@
 #include "sim/trace/json_object.hpp"
+#include "sim/base/escape.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -23,21 +24,6 @@ void add_value(std::string& out, const Value& value, const TraceNames& names) {
 }
 
 }  // namespace
-
-void add_quoted(std::string& out, std::string_view text) {
-  out += '"';
-  for (const char c : text) {
-    if (c == '"' || c == '\\') {
-      out += '\\';
-      out += c;
-    } else if (static_cast<unsigned char>(c) < 0x20) {
-      out += fmt::format("\\u{:04x}", static_cast<unsigned>(static_cast<unsigned char>(c)));
-    } else {
-      out += c;
-    }
-  }
-  out += '"';
-}
 
 void add_value(std::string& out, const OperationValue& value, const TraceNames& names) {
   if (value.single() != nullptr) add_value(out, *value.single(), names);

@@ -13,9 +13,6 @@
 
 namespace netsplit {
 
-/// The text in quotation marks, with what JSON must escape. It is never more than one line.
-void add_quoted(std::string& out, std::string_view text);
-
 /// What an operation carried: a value as fields have it, or a list of numbers.
 void add_value(std::string& out, const OperationValue& value, const TraceNames& names);
 

@@ -1,4 +1,5 @@
 #include "sim/words/wrapped_table.hpp"
+#include "sim/base/ascii.hpp"
 
 #include <numeric>
 
@@ -53,7 +54,7 @@ std::string wrapped_table(const TextRows& rows, bool has_numbers) {
   for (const std::vector<std::string>& cells : lines) {
     const std::string line = aligned_row(
         cells, widths, [&](std::size_t c) { return !has_numbers || c == 0 || c + 1 == widths.size(); });
-    text.append(line, 0, line.find_last_not_of(' ') + 1).append("\n");
+    text.append(trimmed_end(line, " ")).append("\n");
   }
   return text;
 }

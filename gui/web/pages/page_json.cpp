@@ -1,4 +1,5 @@
 #include "gui/web/pages/page_json.hpp"
+#include "sim/base/escape.hpp"
 
 #include <fmt/format.h>
 
@@ -60,23 +61,7 @@ PageJson& PageJson::literal(const UserText& value) {
   return open('[').text(value.in(Language::english)).text(value.in(Language::spanish)).close(']');
 }
 
-void PageJson::quote(std::string_view value) {
-  text_ += '"';
-  for (std::size_t i = 0; i < value.size(); ++i) {
-    const auto c = static_cast<unsigned char>(value[i]);
-    // U+2028 and U+2029 end a line of a script: E2 80 A8 and E2 80 A9.
-    const bool ends_line = value.substr(i, 3) == "\xe2\x80\xa8" || value.substr(i, 3) == "\xe2\x80\xa9";
-    if (ends_line) {
-      text_ += value[i + 2] == '\xa8' ? "\\u2028" : "\\u2029";
-      i += 2;
-    } else if (c < 0x20 || c == '"' || c == '\\' || c == '<' || c == '>' || c == '&' || c == 0x7f) {
-      text_ += fmt::format("\\u{:04x}", static_cast<unsigned>(c));
-    } else {
-      text_ += value[i];
-    }
-  }
-  text_ += '"';
-}
+void PageJson::quote(std::string_view value) { add_quoted(text_, value, JsonPlace::script); }
 
 std::uint32_t JsonPieces::number_of(std::string json) {
   return numbers_.try_emplace(std::move(json), static_cast<std::uint32_t>(numbers_.size())).first->second;

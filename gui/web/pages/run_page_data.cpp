@@ -15,6 +15,7 @@
 #include "gui/web/pages/run_page.hpp"
 #include "gui/web/pages/run_page_data.hpp"
 #include "sim/base/display.hpp"
+#include "sim/base/escape.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
@@ -354,7 +355,7 @@ std::string engine_of(const RunPage& run_page) {
   // A type that no browser runs: the page hands it to its worker.
   if (is_in_folder(run_page))
     return fmt::format("<script type=\"text/plain\" id=\"engine\" data-address=\"{}\"></script>",
-                       html_text(live->address));
+                       html_escaped(live->address));
   return "<script type=\"text/plain\" id=\"engine\">" + live->script + "</script>";
 }
 
@@ -377,7 +378,7 @@ std::string to_html(const RunPage& run_page) {
   return fill_page(
       run_page_markup(),
       {{"lang", run_page.options.language == Language::spanish ? "es" : "en"},
-       {"title", html_text(own)},
+       {"title", html_escaped(own)},
        {"policy", std::string(in_folder               ? kFolderPolicy
                               : run_page.options.live ? kLivePolicy
                                                       : kRecordedPolicy)},

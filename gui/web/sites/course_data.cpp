@@ -1,5 +1,7 @@
 #include "gui/web/sites/course_data.hpp"
 
+#include <boost/archive/iterators/base64_from_binary.hpp>
+#include <boost/archive/iterators/transform_width.hpp>
 #include <fmt/format.h>
 
 #include <cmath>
@@ -183,16 +185,11 @@ void write_mystery(const course::Case& mystery, PageJson& out) {
 
 /// A data URL in Base64 (RFC 2397 and 4648). In an <img>, an SVG file can neither run scripts nor load files.
 std::string address_of(const course::Picture::Image& image) {
-  constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+  namespace iterators = boost::archive::iterators;
+  using Base64 = iterators::base64_from_binary<iterators::transform_width<std::string::const_iterator, 6, 8>>;
   std::string address = fmt::format("data:{};base64,", image.media_type);
-  for (std::size_t at = 0; at < image.content.size(); at += 3) {
-    const std::string_view bytes = std::string_view(image.content).substr(at, 3);
-    std::uint32_t bits = 0;
-    for (std::size_t i = 0; i < 3; ++i)
-      bits = bits << 8U | (i < bytes.size() ? static_cast<unsigned char>(bytes[i]) : 0U);
-    for (std::size_t i = 0; i < 4; ++i)
-      address += i <= bytes.size() ? kDigits[bits >> (18 - 6 * i) & 63U] : '=';
-  }
+  std::copy(Base64(image.content.begin()), Base64(image.content.end()), std::back_inserter(address));
+  address.append((3 - image.content.size() % 3) % 3, '=');
   return address;
 }
 

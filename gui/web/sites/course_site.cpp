@@ -13,6 +13,7 @@
 #include "gui/web/pages/embedded_assets.hpp"
 #include "gui/web/sites/course_data.hpp"
 #include "sim/base/ascii.hpp"
+#include "sim/base/escape.hpp"
 #include "sim/course/quiz.hpp"
 
 namespace netsplit::gui {
@@ -129,7 +130,7 @@ std::optional<Syllabus> make_syllabus(const course::Course& course, Language lan
   for (const RunPages::Entry& entry : pages.entries())
     syllabus.pages.push_back({entry.file, entry.run, run_page_data(course, parts, entry.roles)});
   syllabus.start_page = fill_page(syllabus_markup(), {{"lang", language == Language::spanish ? "es" : "en"},
-                                                      {"title", html_text(course.title.in(language))},
+                                                      {"title", html_escaped(course.title.in(language))},
                                                       {"style", std::string(kSyllabusStyleFile)},
                                                       {"script", std::string(kSyllabusScriptFile)},
                                                       {"data", start_page_data(course, parts)}});

@@ -7,6 +7,7 @@
 #include "gui/web/pages/embedded_assets.hpp"
 #include "gui/web/pages/page_json.hpp"
 #include "gui/web/sites/app_site.hpp"
+#include "sim/base/escape.hpp"
 #include "sim/course/csv.hpp"
 #include "sim/course/markup.hpp"
 #include "sim/labs/limits.hpp"
@@ -73,7 +74,7 @@ void write_lab(const labs::Lab& lab, const std::vector<labs::Lab>& shipped, Page
   for (const labs::Stage& stage : lab.stages) out.text(stage.title);
   out.close(']').key("task").open('[');
   for (const Language language : {Language::english, Language::spanish})
-    out.text(fmt::format("<h1>{}</h1>{}{}", html_text(lab.title.in(language)),
+    out.text(fmt::format("<h1>{}</h1>{}{}", html_escaped(lab.title.in(language)),
                          course::html_of(lab.task.in(language)),
                          course::html_of(labs::basics(lab).in(language))));
   out.close(']').key("skeleton").open('[');

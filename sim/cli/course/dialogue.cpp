@@ -115,8 +115,7 @@ std::string Dialogue::ask(const Text& prompt, const std::function<bool(const std
       print(terminal_, "\n");
       throw EndOfInput{};
     }
-    line.erase(line.find_last_not_of(" \t\r") + 1);
-    line.erase(0, line.find_first_not_of(" \t"));
+    line = std::string(trimmed(line));
     // A terminal has shown the line already.
     if (isatty(STDIN_FILENO) == 0) print(terminal_, printable(line) + "\n");
     if (accept(line)) return line;

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
 #include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/subject.hpp"
@@ -124,8 +125,7 @@ std::string as_sentences(const std::vector<std::string>& clauses) {
 std::string as_paragraph(const std::vector<std::string>& sentences) {
   std::string text;
   for (const std::string& sentence : sentences)
-    if (const std::size_t first = sentence.find_first_not_of(' '); first != std::string::npos)
-      text += (text.empty() ? "" : " ") + sentence.substr(first, sentence.find_last_not_of(' ') + 1 - first);
+    if (const std::string_view words = trimmed(sentence, " "); !words.empty()) text.append(text.empty() ? "" : " ").append(words);
   return text;
 }
 

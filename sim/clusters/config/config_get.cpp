@@ -21,11 +21,6 @@ constexpr Text kOutOfStep{"the output of CONFIG GET must have a key in this line
         "an empty line is an empty value, so add or remove none. Run `redis-cli CONFIG GET '*' > redis.conf` again",
         "una línea vacía es un valor vacío, así que no añada ni quite ninguna. Ejecute de nuevo `redis-cli CONFIG GET '*' > redis.conf`"};
 
-std::string_view without_blanks(std::string_view line) {
-  line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
-  return line.substr(0, line.find_last_not_of(" \t") + 1);
-}
-
 /// A copy from a terminal has the prompt, the command and the warning of `redis-cli -a` around the output.
 bool is_around_output(std::string_view line) {
   return line.empty() || line.starts_with('#') || line.starts_with("Warning:") || line.ends_with('>') ||
@@ -61,7 +56,7 @@ std::vector<Statement> printed_items(std::string_view text) {
   std::vector<Statement> items;
   bool is_numbered = false;
   for (std::uint32_t number = 1; !text.empty(); ++number) {
-    const std::string_view line = without_blanks(take_line(text));
+    const std::string_view line = trimmed(take_line(text));
     std::string_view rest = line;
     if (take_number<unsigned>(rest) && (rest.starts_with(") ") || rest.starts_with("# ")) &&
         (is_numbered || items.empty())) {

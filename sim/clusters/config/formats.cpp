@@ -110,7 +110,7 @@ std::vector<Statement> statements_of(std::string_view text) {
     line = line.substr(0, std::min(line.find(" #"), line.find("\t#")));
     line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
     if (!line.empty() && !begins_with_any(line, {"#", "//", ";", "::", "REM ", "rem "}))
-      all.push_back({line.substr(0, line.find_last_not_of(" \t") + 1), number});
+      all.push_back({trimmed_end(line), number});
   }
   return all;
 }

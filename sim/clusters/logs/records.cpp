@@ -171,7 +171,7 @@ LogRecord CsvHeader::record_of(std::string_view row) const {
       cells.erase(first + 1, first + 1 + extra);
     }
     for (std::size_t c = 0; c < std::min(cells.size(), columns.size()); ++c) {
-      cells[c].erase(cells[c].find_last_not_of(' ') + 1).erase(0, cells[c].find_first_not_of(' '));
+      cells[c] = std::string(trimmed(cells[c], " "));
       record.offer(columns[c], cells[c]);
     }
   }

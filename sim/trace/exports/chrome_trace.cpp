@@ -9,6 +9,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/base/escape.hpp"
 #include "sim/trace/exports/export.hpp"
 #include "sim/trace/json_object.hpp"
 

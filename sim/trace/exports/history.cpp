@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/base/escape.hpp"
 #include "sim/base/node_names.hpp"
 #include "sim/base/operation_value.hpp"
 #include "sim/trace/exports/export.hpp"
