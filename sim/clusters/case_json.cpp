@@ -5,11 +5,11 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/clusters/sentences.hpp"
+#include "sim/scenario/sentences.hpp"
 
 namespace netsplit::clusters {
 namespace {
 
-constexpr Text kCaseWanted{"{0} is wanted here, not {1}", "aquí se espera {0}, no {1}"};
 constexpr Text kCaseWholeNumber{"a whole number is wanted here", "aquí se espera un número entero"};
 constexpr Text kCaseWholeBetween{"a whole number from {0} to {1} is wanted here",
                                  "aquí se espera un número entero de {0} a {1}"};
@@ -25,7 +25,7 @@ std::int64_t between(const CaseJson& json, std::int64_t least, std::int64_t most
 }  // namespace
 
 const Json& CaseJson::of_kind(JsonKind kind) const {
-  if (json_->kind() != kind) fail(say(kCaseWanted, kind_name(kind), kind_name(json_->kind())));
+  if (json_->kind() != kind) fail(say(sentence::read_expected, kind_name(kind), kind_name(json_->kind())));
   return *json_;
 }
 

@@ -1,6 +1,6 @@
 #pragma once
-// Reads conformance cases: JSON whose shape is given by the kind of a case. What is missing or of another
-// kind is an error with its place; what a case says beyond what is known makes it a case that nothing covers.
+// Reads JSON that a program wrote: conformance cases, the members of a cluster, and stored studies. The first value that
+// is missing or of another kind ends the reading. ObjectReader reads the files that people write, and lists all errors.
 
 #include <cstdint>
 #include <initializer_list>

@@ -331,7 +331,7 @@ std::optional<Pairs> Reading::read_pairs_in_key(const Spot& spot, PairForms form
   return read_pairs_text(spot, spot.key(), forms);
 }
 
-ObjectReader::ObjectReader(Reading& reading, const Spot& spot, std::span<const KeyInfo> keys)
+ObjectReader::ObjectReader(Reading& reading, const Spot& spot, std::span<const KeyInfo> keys, OtherKeys others)
     : spot_(spot), is_object_(spot->is_object()) {
   if (!is_object_) {
     reading.wrong_kind(spot, sentence::kind_of_object);
@@ -340,7 +340,7 @@ ObjectReader::ObjectReader(Reading& reading, const Spot& spot, std::span<const K
   std::vector<std::string> known;
   for (const KeyInfo& key : keys) known.emplace_back(key.word);
   for (const JsonMember& member : spot->members()) {
-    if (std::find(known.begin(), known.end(), member.key) != known.end()) continue;
+    if (others == OtherKeys::ignored || std::ranges::contains(known, member.key)) continue;
     const auto meant = std::ranges::find_if(keys, [&](const KeyInfo& key) {
       return !reading.is_full() && synonym_rank(member.key, key.word, key.synonyms) && !find(key.word);
     });

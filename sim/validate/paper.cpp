@@ -10,8 +10,7 @@
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/scenario/spot.hpp"
-#include "sim/validate/sentences.hpp"
+#include "sim/scenario/reading.hpp"
 
 namespace netsplit::validation {
 namespace {
@@ -24,8 +23,6 @@ constexpr Text kPapersNotAList{"no published values: expected a list, found {0}"
                                "no son valores publicados: se esperaba una lista, se encontró {0}"};
 constexpr Text kPapersHint{"a list of entries of id, parameters, metric, value and tolerance",
                            "una lista de entradas con id, parameters, metric, value y tolerance"};
-constexpr Text kEntryWanted{"expected {0}, found {1}", "se esperaba {0}, se encontró {1}"};
-constexpr Text kEntryEmptyId{"the id is empty", "el id está vacío"};
 constexpr Text kEntryNoValues{"there is no value", "no hay ningún valor"};
 constexpr Text kEntryNoTolerance{"must have one of \"abs\", \"rel\" and \"accept\"",
                                  "debe tener \"abs\", \"rel\" o \"accept\", uno de ellos"};
@@ -36,6 +33,13 @@ constexpr Text kEntryNegative{"a tolerance must be a number of 0 or more",
 constexpr Text kEntryAccept{"\"accept\" must be two numbers, the smaller first",
                             "\"accept\" deben ser dos números, primero el menor"};
 
+constexpr KeyInfo kEntryKeys[] = {
+    {"id", KeyKind::any, {"the name of the entry", "el nombre de la entrada"}, true},
+    {"parameters", KeyKind::any, {"the settings of the experiment", "los ajustes del experimento"}, true},
+    {"metric", KeyKind::any, {"the measured quantity", "la magnitud medida"}, true},
+    {"value", KeyKind::any, {"the published value", "el valor publicado"}, true},
+    {"tolerance", KeyKind::any, {"the accepted deviation", "la desviación admitida"}, true}};
+
 /// Reads one file; knows where errors go.
 class PaperReader {
  public:
@@ -45,11 +49,10 @@ class PaperReader {
 
  private:
   void complain(const Spot& at, UserText message, UserText hint = {}) {
-    found_.add({file_, at.place(), at.pointer(), std::move(message), std::move(hint)});
+    reading_.error(at, std::move(message), std::move(hint));
   }
-  /// Null, and a problem, unless the member is there and of that kind.
-  const JsonMember* member(const Spot& entry, std::string_view name, JsonKind kind, bool required = true);
-  std::string text(const Spot& entry, std::string_view name, bool required);
+  /// Nothing, and an error, if the member is there and of another kind.
+  std::optional<Spot> member(const ObjectReader& entry, std::string_view name, JsonKind kind);
   Paper read_entry(const Spot& entry);
   void read_parameters(const Spot& parameters, Paper& paper);
   void read_values(const Spot& value, Paper& paper);
@@ -63,6 +66,8 @@ class PaperReader {
   Problems& problems_;
   /// Those of the entry that is being read.
   Problems found_;
+  Registry no_protocols_;
+  Reading reading_{file_, no_protocols_, {}, found_};
 };
 
 /// The members of an object, each once.
@@ -117,21 +122,11 @@ std::vector<Paper> PaperReader::read(const Json& root, const Problems& reading) 
   return papers;
 }
 
-const JsonMember* PaperReader::member(const Spot& entry, std::string_view name, JsonKind kind,
-                                      bool required) {
-  const JsonMember* found = find_member(entry.json(), name);
-  if (found == nullptr) {
-    if (required) complain(entry, say(sentence::entry_missing, name));
-    return nullptr;
-  }
-  if (found->value.kind() == kind) return found;
-  complain(Spot(entry, *found), say(kEntryWanted, kind_name(kind), kind_name(found->value.kind())));
-  return nullptr;
-}
-
-std::string PaperReader::text(const Spot& entry, std::string_view name, bool required) {
-  const JsonMember* found = member(entry, name, JsonKind::string, required);
-  return found == nullptr ? std::string() : found->value.text();
+std::optional<Spot> PaperReader::member(const ObjectReader& entry, std::string_view name, JsonKind kind) {
+  const auto found = entry.find(name);
+  if (!found || found->json().kind() == kind) return found;
+  reading_.wrong_kind(*found, kind_name(kind));
+  return {};
 }
 
 Paper PaperReader::read_entry(const Spot& entry) {
@@ -139,25 +134,21 @@ Paper PaperReader::read_entry(const Spot& entry) {
   paper.file = file_;
   paper.place = entry.place();
   paper.pointer = entry.pointer();
-  if (!entry->is_object()) {
-    complain(entry, say(kEntryWanted, kind_name(JsonKind::object), kind_name(entry->kind())),
-             say(kPapersHint));
-    return paper;
-  }
-  paper.id = text(entry, "id", true);
-  if (const Json* id = entry->find("id"); paper.id.empty() && id != nullptr && id->is_string())
-    complain(Spot(entry, *find_member(entry.json(), "id")), say(kEntryEmptyId));
-  paper.model = text(entry, "model", false);
-  paper.metric = text(entry, "metric", true);
-  paper.source = text(entry, "source", false);
+  const ObjectReader keys(reading_, entry, kEntryKeys, ObjectReader::OtherKeys::ignored);
+  if (!keys) return paper;
+  const auto text = [&](std::string_view name) {
+    const auto found = member(keys, name, JsonKind::string);
+    return found ? found->json().text() : std::string();
+  };
+  if (const auto id = keys.find("id")) paper.id = reading_.read_text(*id).value_or("");
+  paper.model = text("model");
+  paper.metric = text("metric");
+  paper.source = text("source");
   paper.kind = note(entry.json(), "kind");
   paper.where = note(entry.json(), "where");
-  if (const JsonMember* parameters = member(entry, "parameters", JsonKind::object))
-    read_parameters(Spot(entry, *parameters), paper);
-  if (const JsonMember* value = find_member(entry.json(), "value")) read_values(Spot(entry, *value), paper);
-  else complain(entry, say(sentence::entry_missing, "value"));
-  if (const JsonMember* tolerance = member(entry, "tolerance", JsonKind::object))
-    read_tolerance(Spot(entry, *tolerance), paper);
+  if (const auto parameters = member(keys, "parameters", JsonKind::object)) read_parameters(*parameters, paper);
+  if (const auto value = keys.find("value")) read_values(*value, paper);
+  if (const auto tolerance = member(keys, "tolerance", JsonKind::object)) read_tolerance(*tolerance, paper);
   return paper;
 }
 
@@ -205,7 +196,7 @@ void PaperReader::read_values(const Spot& value, Paper& paper) {
 
 void PaperReader::add_figure(const Spot& value, std::string name, Paper& paper) {
   if (!value->is_number())
-    complain(value, say(kEntryWanted, kind_name(JsonKind::number), kind_name(value->kind())));
+    reading_.wrong_kind(value, kind_name(JsonKind::number));
   const double number = value->is_number() ? value->number() : 0.0;
   paper.figures.push_back({std::move(name), number, number, number});
 }

@@ -56,7 +56,7 @@ TEST_CASE("a case of shard allocation tells what came out instead, and what is w
           R"({"id": "x", "allocations": {"A": []}, "versions": {"A": "1.0-M1"}, "expect": {"rebalance": []}})") ==
       "netsplit does not know \"1.0-M1\" in such a case");
   CHECK(detail(R"({"id": "x", "allocations": {"A": 3}, "expect": {}})") ==
-        "line 1: a list is wanted here, not a number");
+        "line 1: expected a list, found a number");
   CHECK(detail(R"({"id": "x", "threshold": 1, "allocations": {}, "expect": {}})") ==
         "netsplit does not know \"threshold\" in such a case");
 }
@@ -178,7 +178,7 @@ TEST_CASE("a value in a map has one type, and says what is wrong in it") {
   CHECK(detail("{}") == "line 1: an object with one type is wanted here: {\"gset\": [\"tea\"]}");
   CHECK(detail(R"({"lww_register": []})") == "line 1: this list is too short for what it says");
   CHECK(detail(R"({"tree": {}})") == "netsplit does not know \"tree\" in such a case");
-  CHECK(detail(R"({"gset": 3})") == "line 1: a list is wanted here, not a number");
+  CHECK(detail(R"({"gset": 3})") == "line 1: expected a list, found a number");
 }
 
 TEST_CASE("a case that is not met has failed, and says what came out instead") {
@@ -205,7 +205,7 @@ TEST_CASE("a case that says more than is known is skipped, one that is not in th
   const CaseResult wrong =
       run_one("heartbeat_ring", R"({"id": "r", "nodes": "a", "monitored_by": 1, "expect": {}})");
   CHECK(wrong.outcome == clusters::Outcome::failed);
-  CHECK(wrong.detail.en == "line 1: a list is wanted here, not a text");
+  CHECK(wrong.detail.en == "line 1: expected a list, found a text");
   const CaseResult stranger = run_one(
       "membership",
       R"({"id": "m", "kind": "leader", "members": {"a": {}}, "self": "a", "unreachable_records": [["a", "z"]], "expect": {}})");

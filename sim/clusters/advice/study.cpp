@@ -4,15 +4,16 @@
 #include <span>
 
 #include "sim/base/say.hpp"
+#include "sim/clusters/case_json.hpp"
 #include "sim/scenario/title.hpp"
 
 namespace netsplit::advice {
 namespace {
 
 constexpr int kStudyFormat = 1;
-constexpr Text kStudyDamaged{
-    "\"{}\" of its study is missing, wrong, or from a later version of netsplit",
-    "\"{}\" de su estudio falta, es incorrecto o viene de una versión posterior de netsplit"};
+constexpr Text kStudyDamaged{"its study is damaged, or from a later version of netsplit: {}",
+                             "su estudio está dañado o viene de una versión posterior de netsplit: {}"};
+constexpr Text kStudyWrongKey{"\"{}\" has a wrong value", "\"{}\" tiene un valor incorrecto"};
 constexpr Text kStudyDamagedHint{"repeat the command that wrote the plan",
                                  "repita la orden que escribió el plan"};
 
@@ -24,79 +25,104 @@ Json both_languages(const std::vector<UserText>& texts) {
   return all;
 }
 
-[[noreturn]] void refuse_study(std::string_view key) {
-  throw BadInput("plan", say(kStudyDamaged, key), say(kStudyDamagedHint));
+using clusters::CaseJson;
+
+[[noreturn]] void refuse_study(std::string_view key) { throw clusters::BadCase{{}, say(kStudyWrongKey, key)}; }
+
+bool is_set(const CaseJson& object, std::string_view key) { return object.has(key) && object.at(key).flag(); }
+
+double stored_number(const CaseJson& object, std::string_view key) {
+  constexpr double kLargest = 4e12;  // Milliseconds up to this fit into a Duration.
+  const double value = object.at(key).number();
+  if (value < 0 || value > kLargest) refuse_study(key);
+  return value;
 }
 
-/// Reads the members of an object that netsplit wrote. Throws BadInput if one is not as it was written.
-class StoredObject {
- public:
-  explicit StoredObject(const Json& object) : object_(object) {}
+Duration stored_time(const CaseJson& object, std::string_view key) {
+  return std::chrono::milliseconds{static_cast<std::int64_t>(stored_number(object, key))};
+}
 
-  bool has(std::string_view key) const { return object_.find(key) != nullptr; }
-  bool flag(std::string_view key) const { return member(key, JsonKind::boolean).boolean(); }
-  const std::string& word(std::string_view key) const { return member(key, JsonKind::string).text(); }
-  const std::vector<Json>& list(std::string_view key) const { return member(key, JsonKind::array).items(); }
-  UserText text(std::string_view key) const { return text_in(&member(key, JsonKind::object)); }
-  double number(std::string_view key) const {
-    const double value = member(key, JsonKind::number).number();
-    if (value < 0 || value > 4e12) refuse_study(key);
-    return value;
-  }
-  std::size_t count(std::string_view key) const { return static_cast<std::size_t>(number(key)); }
-  Duration time(std::string_view key) const {
-    return std::chrono::milliseconds{static_cast<std::int64_t>(number(key))};
-  }
-  template <class Enum>
-  Enum one_of(std::string_view key, std::span<const std::string_view> words) const {
-    const auto found = std::ranges::find(words, word(key));
-    if (found == words.end()) refuse_study(key);
-    return static_cast<Enum>(found - words.begin());
-  }
+UserText stored_text(const CaseJson& text) { return text_in(&text.json()); }
 
- private:
-  const Json& member(std::string_view key, JsonKind kind) const {
-    const Json* const value = object_.find(key);
-    if (value == nullptr || value->kind() != kind) refuse_study(key);
-    return *value;
-  }
+template <class Enum>
+Enum stored_word(const CaseJson& object, std::string_view key, std::span<const std::string_view> words) {
+  const auto found = std::ranges::find(words, object.at(key).text());
+  if (found == words.end()) refuse_study(key);
+  return static_cast<Enum>(found - words.begin());
+}
 
-  const Json& object_;
-};
-
-Fault stored_fault(const StoredObject& f) {
-  Fault fault{f.word("name"),
-              f.text("title"),
-              f.one_of<FaultKind>("kind", kFaultKinds),
-              f.number("per-year"),
-              f.flag("must-survive"),
-              f.one_of<CutOff>("cuts-off", kCutOffs),
-              f.flag("own-rate"),
-              f.has("transient") && f.flag("transient")};
-  // Release 0.2.0 ran restarts in only one placement, so they cannot count.
-  fault.is_aside = f.has("aside") ? f.flag("aside") : fault.kind == FaultKind::restart;
+Fault stored_fault(const CaseJson& f) {
+  Fault fault{f.at("name").text(),
+              stored_text(f.at("title")),
+              stored_word<FaultKind>(f, "kind", kFaultKinds),
+              stored_number(f, "per-year"),
+              f.at("must-survive").flag(),
+              stored_word<CutOff>(f, "cuts-off", kCutOffs),
+              f.at("own-rate").flag(),
+              is_set(f, "transient")};
+  // The oldest studies ran restarts in only one placement, so they cannot count.
+  fault.is_aside = f.has("aside") ? f.at("aside").flag() : fault.kind == FaultKind::restart;
   if (!f.has("aside")) return fault;
-  if (!f.word("demand").empty()) fault.demand = f.one_of<Demand>("demand", kDemandFlags);
-  fault.longest = f.time("longest-ms");
-  fault.role = f.word("role");
-  if (f.has("needs")) fault.needs = f.one_of<Needs>("needs", kNeeds);
-  fault.is_clause = f.has("clause") && f.flag("clause");
-  fault.is_only_risk = f.has("only-risk") && f.flag("only-risk");
+  if (!f.at("demand").text().empty()) fault.demand = stored_word<Demand>(f, "demand", kDemandFlags);
+  fault.longest = stored_time(f, "longest-ms");
+  fault.role = f.at("role").text();
+  if (f.has("needs")) fault.needs = stored_word<Needs>(f, "needs", kNeeds);
+  fault.is_clause = is_set(f, "clause");
+  fault.is_only_risk = is_set(f, "only-risk");
   for (std::size_t p = 0; p < std::size(kPlaces); ++p)
-    if (const std::string key = placed_title_key(p); f.has(key)) fault.placed_titles[p] = f.text(key);
+    if (const std::string key = placed_title_key(p); f.has(key)) fault.placed_titles[p] = stored_text(f.at(key));
   return fault;
 }
 
-void read_stored_goal(const StoredObject& stored, Study& study) {
-  for (const Json& item : stored.list("goal"))
-    study.goal[StoredObject(item).one_of<Demand>("demand", kDemandFlags)] = StoredObject(item).time("ms");
-  study.restarts = {stored.word("discovery"), stored.flag("keeps-addresses"),
-                    stored.flag("assumed-workload")};
-  for (const Json& role : stored.list("lasting-roles")) study.lasting_roles.push_back(text_in(&role).en);
+void read_stored_goal(const CaseJson& stored, Study& study) {
+  for (const CaseJson& item : stored.at("goal").items())
+    study.goal[stored_word<Demand>(item, "demand", kDemandFlags)] = stored_time(item, "ms");
+  study.restarts = {stored.at("discovery").text(), stored.at("keeps-addresses").flag(),
+                    stored.at("assumed-workload").flag()};
+  study.lasting_roles = stored.at("lasting-roles").texts();
   if (!stored.has("may-lose-ms")) return;
-  study.may_lose = stored.time("may-lose-ms");
-  study.are_arbiters_assumed = stored.flag("assumed-arbiters");
-  for (const Json& zone : stored.list("arbiters")) study.arbiters.push_back(text_in(&zone).en);
+  study.may_lose = stored_time(stored, "may-lose-ms");
+  study.are_arbiters_assumed = stored.at("assumed-arbiters").flag();
+  study.arbiters = stored.at("arbiters").texts();
+}
+
+/// Throws BadCase.
+std::optional<Study> stored_study(const batch::Plan& plan) {
+  const CaseJson stored(plan.study);
+  if (stored_number(stored, "format") != kStudyFormat) refuse_study("format");
+  if (stored.at("trials").items().size() != plan.scenarios.size()) return {};
+  Study study;
+  study.title = stored_text(stored.at("title"));
+  study.system = stored.at("system").text();
+  for (const CaseJson& zone : stored.at("zones").items()) study.zones.push_back(zone.at("members").count());
+  if (study.zones.empty()) refuse_study("zones");
+  study.has_lease = stored.at("lease").flag();
+  study.is_lease_in_zone = stored.at("lease-in-zone").flag();
+  study.has_own_timeouts = stored.at("own-timeouts").flag();
+  study.is_partial = stored.at("partial").flag();
+  study.longest_pause = stored_time(stored, "longest-pause-ms");
+  study.times = {stored_time(stored, "full-restart-ms"), stored_time(stored, "repair-ms"),
+                 is_set(stored, "own-full-restart")};
+  for (const CaseJson& text : stored.at("assumed").items()) study.assumed.push_back(stored_text(text));
+  if (stored.has("transport")) study.transport = stored_text(stored.at("transport"));
+  if (stored.has("product")) study.product = stored.at("product").text();
+  if (stored.has("hosts")) study.hosts = config::hosts_in(stored.at("hosts").text()).value_or(config::Hosts{});
+  if (stored.has("present"))
+    study.present = stored.at("present").texts();
+  study.not_run = stored.at("not-run").texts();
+  if (stored.has("goal")) read_stored_goal(stored, study);
+  for (const CaseJson& item : stored.at("faults").items()) study.faults.push_back(stored_fault(item));
+  for (const Fault& fault : study.faults)
+    if (fault.demand && !study.goal.contains(*fault.demand)) refuse_study("goal");
+  for (const CaseJson& t : stored.at("trials").items()) {
+    if (t.at("fault").count() >= study.faults.size()) refuse_study("fault");
+    study.trials.push_back({FaultIndex{t.at("fault").count()}, t.at("step").text(), stored_number(t, "share"),
+                            t.at("members").count(), t.at("hit").count(), t.at("oldest").flag(),
+                            t.has("size") ? t.at("size").count() : 0});
+  }
+  for (const FaultIndex f : study.faults.ids())
+    if (std::ranges::count(study.trials, f, &Trial::fault) == 0) refuse_study("trials");
+  return study;
 }
 
 }  // namespace
@@ -168,44 +194,10 @@ Json to_json(const Study& study) {
   return stored;
 }
 
-std::optional<Study> study_of(const batch::Plan& plan) {
-  if (plan.study.is_null()) return {};
-  const StoredObject stored(plan.study);
-  if (stored.number("format") != kStudyFormat) refuse_study("format");
-  if (stored.list("trials").size() != plan.scenarios.size()) return {};
-  Study study;
-  study.title = stored.text("title");
-  study.system = stored.word("system");
-  for (const Json& zone : stored.list("zones")) study.zones.push_back(StoredObject(zone).count("members"));
-  if (study.zones.empty()) refuse_study("zones");
-  study.has_lease = stored.flag("lease");
-  study.is_lease_in_zone = stored.flag("lease-in-zone");
-  study.has_own_timeouts = stored.flag("own-timeouts");
-  study.is_partial = stored.flag("partial");
-  study.longest_pause = stored.time("longest-pause-ms");
-  study.times = {stored.time("full-restart-ms"), stored.time("repair-ms"),
-                 stored.has("own-full-restart") && stored.flag("own-full-restart")};
-  for (const Json& text : stored.list("assumed")) study.assumed.push_back(text_in(&text));
-  if (stored.has("transport")) study.transport = stored.text("transport");
-  if (stored.has("product")) study.product = stored.word("product");
-  if (stored.has("hosts")) study.hosts = config::hosts_in(stored.word("hosts")).value_or(config::Hosts{});
-  if (stored.has("present"))
-    for (const Json& set : stored.list("present")) study.present.push_back(text_in(&set).en);
-  for (const Json& text : stored.list("not-run")) study.not_run.push_back(text_in(&text).en);
-  if (stored.has("goal")) read_stored_goal(stored, study);
-  for (const Json& item : stored.list("faults")) study.faults.push_back(stored_fault(StoredObject(item)));
-  for (const Fault& fault : study.faults)
-    if (fault.demand && !study.goal.contains(*fault.demand)) refuse_study("goal");
-  for (const Json& item : stored.list("trials")) {
-    const StoredObject t(item);
-    if (t.count("fault") >= study.faults.size()) refuse_study("fault");
-    study.trials.push_back({FaultIndex{t.count("fault")}, t.word("step"), t.number("share"),
-                            t.count("members"), t.count("hit"), t.flag("oldest"),
-                            t.has("size") ? t.count("size") : 0});
-  }
-  for (const FaultIndex f : study.faults.ids())
-    if (std::ranges::count(study.trials, f, &Trial::fault) == 0) refuse_study("trials");
-  return study;
+std::optional<Study> study_of(const batch::Plan& plan) try {
+  return plan.study.is_null() ? std::nullopt : stored_study(plan);
+} catch (const clusters::BadCase& bad) {
+  throw BadInput("plan", say(kStudyDamaged, bad.message), say(kStudyDamagedHint));
 }
 
 }  // namespace netsplit::advice
