@@ -9,6 +9,7 @@
 
 #include <compare>
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <map>
 #include <optional>
@@ -65,7 +66,7 @@ std::optional<std::vector<NameRun>> name_range(std::string_view first, std::stri
 bool is_name_range(std::string_view first, std::string_view last, std::uint64_t count);
 
 /// The names of a group: `a..e`, `north, south`, `n1..n9, spare`. At most `most` names.
-std::variant<std::vector<std::string>, TextError> parse_names(std::string_view text, std::uint64_t most);
+std::expected<std::vector<std::string>, TextError> parse_names(std::string_view text, std::uint64_t most);
 
 /// The names as parse_names reads them back, in the same order: three or more that follow each other are a
 /// range (`a..c, e`, `n09..n11`). Empty for none. Requires is_name() of each.
@@ -129,7 +130,7 @@ enum class Rest { refused, allowed };
 /// Whether a text may select nodes by their state, as in `server that is leader`. Only steps may.
 enum class States { refused, allowed };
 
-using SelectionOrError = std::variant<NodeSelection, TextError>;
+using SelectionOrError = std::expected<NodeSelection, TextError>;
 
 /// Reads the text of a node set. Any bytes may come in. `{}` is the empty set.
 SelectionOrError parse_selection(std::string_view text, const NodeNames& names, Rest rest = Rest::refused,

@@ -9,6 +9,7 @@
 #include "sim/base/typed_signs.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <utility>
 
 #include "sim/base/parse_number.hpp"
@@ -121,7 +122,7 @@ class Parser {
       : pieces_(text), names_(names), rest_(rest), states_(states) {}
 
   SelectionOrError parse() {
-    if (pieces_.here().text.empty()) return TextError{0, say(kNodesEmpty), say(kNodesEmptyHint)};
+    if (pieces_.here().text.empty()) return std::unexpected(TextError{0, say(kNodesEmpty), say(kNodesEmptyHint)});
     NodeSelection selection;
     Terms named = list(In::selection);
     Terms but;
@@ -135,11 +136,11 @@ class Parser {
       fail(here, say(kNodesUnexpected, in_quotes(here.text)),
            say(means_state ? kNodesStateHint : kNodesUnexpectedHint));
     }
-    if (error_) return *error_;
+    if (error_) return std::unexpected(*error_);
     if (but.draws.empty() && named.draws.empty() && !named.rest) {
       const bool some = !named.fixed.empty();
       named.fixed = ranges_difference(normal(std::move(named.fixed)), normal(std::exchange(but.fixed, {})));
-      if (some && named.fixed.empty()) return TextError{but_at, say(kNodesButEmpty), {}};
+      if (some && named.fixed.empty()) return std::unexpected(TextError{but_at, say(kNodesButEmpty), {}});
     }
     std::move(named).append_to(selection.terms);
     if (named.rest) selection.terms.push_back(Term{Term::Kind::rest, names_.all(), 0, 0});
@@ -356,12 +357,12 @@ class Parser {
   bool share(Term& term) {
     const Piece piece = pieces_.take();
     const auto read = parse_quantity(piece.text, QuantityRules{Unit::proportion, false});
-    if (const auto* error = std::get_if<QuantityError>(&read)) {
-      fail(piece, describe(*error));
+    if (!read) {
+      fail(piece, describe(read.error()));
       return false;
     }
     term.kind = Term::Kind::share;
-    term.share = std::get<Quantity>(read).value;
+    term.share = read->value;
     if (term.share <= kOne) return true;
     fail(piece, say(kNodesShareTooLarge, piece.text));
     return false;
@@ -386,7 +387,7 @@ std::string canonical(std::string_view text) {
   return result;
 }
 
-std::variant<std::vector<std::string>, TextError> names_in(std::string_view text, std::uint64_t most) {
+std::expected<std::vector<std::string>, TextError> names_in(std::string_view text, std::uint64_t most) {
   std::vector<std::string> names;
   Pieces pieces(text);
   const auto bad_name = [&](const Piece& piece) -> std::optional<TextError> {
@@ -399,27 +400,27 @@ std::variant<std::vector<std::string>, TextError> names_in(std::string_view text
   };
   do {
     const auto first = pieces.take();
-    if (auto error = bad_name(first)) return *error;
+    if (auto error = bad_name(first)) return std::unexpected(*error);
     auto last = first;
     if (pieces.take("..")) {
       last = pieces.take();
-      if (auto error = bad_name(last)) return *error;
+      if (auto error = bad_name(last)) return std::unexpected(*error);
     }
     const auto runs = last.offset == first.offset ? std::vector(1, NameRun{NameKey::of(first.text), 1})
                                                   : name_range(first.text, last.text);
     if (!runs) {
-      return TextError{first.offset, say(kNodesNotARange, first.text, last.text), say(kNodesNotARangeHint)};
+      return std::unexpected(TextError{first.offset, say(kNodesNotARange, first.text, last.text), say(kNodesNotARangeHint)});
     }
     for (const NameRun& run : *runs) {
       if (run.count > most - names.size())
-        return TextError{
-            first.offset, say(kNodesTooManyNames, count_text(static_cast<std::int64_t>(most))), {}};
+        return std::unexpected(TextError{
+            first.offset, say(kNodesTooManyNames, count_text(static_cast<std::int64_t>(most))), {}});
       for (std::uint64_t i = 0; i < run.count; ++i) names.push_back(run.first.name(i));
     }
   } while (pieces.take(","));
   if (!pieces.here().text.empty()) {
-    return TextError{pieces.here().offset, say(kNodesUnexpected, in_quotes(pieces.here().text)),
-                     say(kNodesNamesHint)};
+    return std::unexpected(TextError{pieces.here().offset, say(kNodesUnexpected, in_quotes(pieces.here().text)),
+                     say(kNodesNamesHint)});
   }
   return names;
 }
@@ -430,11 +431,11 @@ SelectionOrError parse_selection(std::string_view text, const NodeNames& names, 
   SelectionOrError result = parse_as_typed(text, {Named::nodes}, [&](std::string_view typed) {
     return Parser(typed, names, rest, states).parse();
   });
-  if (auto* selection = std::get_if<NodeSelection>(&result)) selection->text = canonical(text);
+  if (result) result->text = canonical(text);
   return result;
 }
 
-std::variant<std::vector<std::string>, TextError> parse_names(std::string_view text, std::uint64_t most) {
+std::expected<std::vector<std::string>, TextError> parse_names(std::string_view text, std::uint64_t most) {
   return parse_as_typed(text, {Named::nodes}, [&](std::string_view typed) { return names_in(typed, most); });
 }
 

@@ -139,12 +139,12 @@ std::string repaired(std::string_view text, QuantityRules rules) {
 
 QuantityOrError parse_quantity(std::string_view text, QuantityRules rules) {
   const auto fail = [&](Kind kind, std::string suggestion = {}) -> QuantityOrError {
-    return QuantityError{kind, excerpt(text), std::move(suggestion), rules.wanted};
+    return std::unexpected(QuantityError{kind, excerpt(text), std::move(suggestion), rules.wanted});
   };
   // Proposes the unit that was probably meant, if that makes a value here.
   const auto fail_by_unit = [&](std::string_view before, const std::string& unit) {
     std::string meant = fmt::format("{}{}", before, unit);
-    const bool readable = meant != text && std::holds_alternative<Quantity>(parse_quantity(meant, rules));
+    const bool readable = meant != text && parse_quantity(meant, rules).has_value();
     return fail(Kind::unknown_unit, readable ? std::move(meant) : std::string{});
   };
   if (text.empty()) return fail(Kind::empty);
@@ -195,7 +195,7 @@ QuantityOrError from_number(double number, Unit wanted) {
   const bool finite = number - number == 0.0;
   const std::string text = fmt::format("{}", number);
   const auto fail = [&](Kind kind, std::string suggestion = {}) -> QuantityOrError {
-    return QuantityError{kind, text, std::move(suggestion), wanted};
+    return std::unexpected(QuantityError{kind, text, std::move(suggestion), wanted});
   };
   if (!finite) return fail(Kind::bad_number);
   if (wanted == Unit::proportion) {
@@ -206,7 +206,7 @@ QuantityOrError from_number(double number, Unit wanted) {
   if (wanted != Unit::none) {
     const QuantityOrError with_unit =
         parse_quantity(text + std::string(usual_unit(wanted)), {.wanted = wanted});
-    const bool readable = std::holds_alternative<Quantity>(with_unit);
+    const bool readable = with_unit.has_value();
     return fail(Kind::no_unit, readable ? text + std::string(usual_unit(wanted)) : std::string{});
   }
   if (number >= 0x1p63 || number < -0x1p63) return fail(Kind::overflow);

@@ -3,9 +3,9 @@
 // Decimal fractions are read exactly or refused; nothing passes through a double.
 
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <string_view>
-#include <variant>
 
 #include "sim/base/text.hpp"
 #include "sim/base/time.hpp"
@@ -61,7 +61,7 @@ struct QuantityRules {
   bool allow_negative = true;
 };
 
-using QuantityOrError = std::variant<Quantity, QuantityError>;
+using QuantityOrError = std::expected<Quantity, QuantityError>;
 
 /// Reads `[+-]digits[.digits]UNIT`, with at most one space before the unit. Units: ns us µs ms s min h d;
 /// B kB MB GB TB KiB MiB GiB TiB; bit/s kbit/s Mbit/s Gbit/s Tbit/s and the byte units with /s; % ppm ppb;

@@ -66,8 +66,7 @@ std::string rate_text(std::int64_t interval) {
       text += '/';
       text += unit;
       const QuantityOrError back = parse_quantity(text);
-      const auto* read = std::get_if<Quantity>(&back);
-      if (read == nullptr || read->value != interval) continue;
+      if (!back || back->value != interval) continue;
       keep_better(best, std::move(text));
       break;
     }

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <utility>
-#include <variant>
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/probable_unit.hpp"
@@ -125,8 +124,7 @@ std::string probable_duration(std::string_view typed) {
     if (!is_decimal || unit == nullptr || unit->unit != Unit::duration) return {};
     if (larger != nullptr && larger->factor <= unit->factor) return {};
     const auto read = parse_quantity(std::string(number) + std::string(unit->text), {Unit::duration, false});
-    const auto* part = std::get_if<Quantity>(&read);
-    if (part == nullptr || __builtin_add_overflow(sum, part->value, &sum)) return {};
+    if (!read || __builtin_add_overflow(sum, read->value, &sum)) return {};
   }
   return parts > 1 ? to_text({Unit::duration, sum}) : std::string();
 }
@@ -152,14 +150,13 @@ std::vector<std::string> probable_quantities(std::string_view typed, QuantityRul
     std::string meant = sign + number + std::string(unit);
     if (meant == typed) continue;
     const QuantityOrError read = parse_quantity(meant, rules);
-    const auto* error = std::get_if<QuantityError>(&read);
-    if (error != nullptr) meant = error->kind == QuantityError::Kind::unknown_unit ? error->suggestion : "";
+    if (!read) meant = read.error().kind == QuantityError::Kind::unknown_unit ? read.error().suggestion : "";
     if (!meant.empty()) found.push_back(std::move(meant));
   }
   // More than the whole is hardly meant where less can be.
   const auto is_too_much = [&](const std::string& meant) {
     const QuantityOrError read = parse_quantity(meant, rules);
-    return std::get<Quantity>(read).value > quantity_units::kWhole;
+    return read->value > quantity_units::kWhole;
   };
   if (rules.wanted == Unit::proportion && found.size() > 1) std::erase_if(found, is_too_much);
   return found;

@@ -6,7 +6,6 @@
 #include <initializer_list>
 #include <string>
 #include <string_view>
-#include <variant>
 
 #include "sim/base/node_names.hpp"
 
@@ -28,9 +27,9 @@ void propose_plain_signs(TextError& error, std::string_view text, std::initializ
 template <class Parse>
 auto parse_as_typed(std::string_view text, std::initializer_list<Named> meanings, Parse parse) {
   auto result = parse(text);
-  if (auto* error = std::get_if<TextError>(&result))
-    propose_plain_signs(*error, text, meanings, [&](std::string_view plain) {
-      return !std::holds_alternative<TextError>(parse(plain));
+  if (!result)
+    propose_plain_signs(result.error(), text, meanings, [&](std::string_view plain) {
+      return parse(plain).has_value();
     });
   return result;
 }

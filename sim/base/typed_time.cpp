@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <vector>
 
@@ -17,13 +18,13 @@ constexpr Text kNoTypedTime{"write a time, such as 45s, 2 min 30 s or 1:30",
                             "escriba un tiempo, como 45s, 2 min 30 s o 1:30"};
 constexpr Text kTypedTimeTooLong{"that is too long", "es demasiado largo"};
 
-using TypedTime = std::variant<Duration, UserText>;
+using TypedTime = std::expected<Duration, UserText>;
 
 /// One number with its unit.
 TypedTime read_time_piece(const std::string& text) {
   const auto read = parse_quantity(text, {.wanted = Unit::duration, .allow_negative = false});
-  if (const auto* error = std::get_if<QuantityError>(&read)) return describe(*error);
-  return duration_of(std::get<Quantity>(read));
+  if (!read) return std::unexpected(describe(read.error()));
+  return duration_of(read.value());
 }
 
 /// "2 min 30 s" in its two; empty if a piece does not begin with a digit.
@@ -70,24 +71,24 @@ bool has_ambiguous_comma(std::string_view text) {
 
 }  // namespace
 
-std::variant<Duration, UserText> read_time(std::string_view written) {
+std::expected<Duration, UserText> read_time(std::string_view written) {
   std::string text(written);
   // The no-break space, which may come with what was copied from elsewhere.
   for (std::size_t at = text.find("\xc2\xa0"); at != std::string::npos; at = text.find("\xc2\xa0"))
     text.replace(at, 2, " ");
   text = std::string(trimmed(text));
-  if (text.empty()) return say(kNoTypedTime);
-  if (has_ambiguous_comma(text)) return std::get<UserText>(read_time_piece(text));
+  if (text.empty()) return std::unexpected(say(kNoTypedTime));
+  if (has_ambiguous_comma(text)) return std::unexpected(read_time_piece(text).error());
   std::replace(text.begin(), text.end(), ',', '.');
   const bool is_clock = text.find(':') != std::string::npos;
   const auto pieces = is_clock ? pieces_of_clock(text) : time_pieces(text);
-  if (pieces.empty()) return say(kNoTypedTime);
+  if (pieces.empty()) return std::unexpected(say(kNoTypedTime));
   Duration sum{0};
   for (const std::string& piece : pieces) {
     const TypedTime read = read_time_piece(piece);
-    if (const auto* why = std::get_if<UserText>(&read)) return *why;
-    const Duration more = std::get<Duration>(read);
-    if (more.count() > INT64_MAX - sum.count()) return say(kTypedTimeTooLong);
+    if (!read) return std::unexpected(read.error());
+    const Duration more = read.value();
+    if (more.count() > INT64_MAX - sum.count()) return std::unexpected(say(kTypedTimeTooLong));
     sum += more;
   }
   return sum;

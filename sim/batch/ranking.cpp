@@ -368,8 +368,7 @@ std::vector<int> places_in(const Table& table, std::size_t column, const Rows& r
 
 std::optional<Duration> time_of_label(std::string_view label) {
   const auto read = parse_quantity(label, {Unit::duration, false});
-  const auto* time = std::get_if<Quantity>(&read);
-  return time != nullptr ? std::optional(duration_of(*time)) : std::nullopt;
+  return read ? std::optional(duration_of(*read)) : std::nullopt;
 }
 
 void rank(std::vector<std::vector<Readings>> readings, std::uint64_t seeds, Table& table) {

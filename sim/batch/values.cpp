@@ -1,9 +1,9 @@
 #include "sim/batch/values.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <limits>
 #include <utility>
-#include <variant>
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
@@ -59,8 +59,7 @@ std::vector<std::string_view> parts_of(std::string_view text) {
 /// A share may be a bare number, so that "1,100%" is two.
 bool is_rest_of_number(std::string_view before, std::string_view part) {
   const auto rest = parse_quantity(part);
-  const auto* quantity = std::get_if<Quantity>(&rest);
-  return parse_number<std::uint64_t>(before) && quantity != nullptr && quantity->unit != Unit::proportion &&
+  return parse_number<std::uint64_t>(before) && rest && rest->unit != Unit::proportion &&
          probable_quantities(fmt::format("{},{}", before, part), {}).size() > 1;
 }
 
@@ -91,8 +90,8 @@ std::optional<RangeNumber> plain_number(std::string_view text) {
 std::optional<RangeNumber> range_number(std::string_view text) {
   if (const auto plain = plain_number(text)) return plain;
   const auto parsed = parse_quantity(text);
-  if (const auto* quantity = std::get_if<Quantity>(&parsed))
-    return RangeNumber{quantity->unit, quantity->value, 0};
+  if (parsed)
+    return RangeNumber{parsed->unit, parsed->value, 0};
   return {};
 }
 
@@ -129,28 +128,28 @@ std::optional<RangeText> range_of(std::string_view text) {
 }
 
 /// The values of a range, or what is wrong with it.
-std::variant<std::vector<std::string>, UserText> expand(const RangeText& text, std::string_view all) {
+std::expected<std::vector<std::string>, UserText> expand(const RangeText& text, std::string_view all) {
   RangeNumber first = *range_number(text.first), last = *range_number(text.last);
-  if (first.unit != last.unit) return say(kRangeUnits, shown(text.first), shown(text.last));
+  if (first.unit != last.unit) return std::unexpected(say(kRangeUnits, shown(text.first), shown(text.last)));
   RangeNumber step{first.unit, 1, 0};
   if (!text.step.empty()) {
     const auto read = range_number(text.step);
-    if (!read || read->unit != first.unit) return say(kRangeUnits, shown(text.first), shown(text.step));
+    if (!read || read->unit != first.unit) return std::unexpected(say(kRangeUnits, shown(text.first), shown(text.step)));
     step = *read;
   } else if (first.unit != Unit::none || first.decimals + last.decimals > 0) {
     const std::size_t unit = std::min(text.first.find_first_not_of("+-.0123456789"), text.first.size());
     const std::string_view one = first.unit == Unit::none ? "0.1" : "1";
-    return say(kRangeNoStep, shown(all),
-               shown(fmt::format("{} step {}{}", all, one, std::string_view(text.first).substr(unit))));
+    return std::unexpected(say(kRangeNoStep, shown(all),
+               shown(fmt::format("{} step {}{}", all, one, std::string_view(text.first).substr(unit)))));
   }
-  if (step.value <= 0) return say(kRangeStep, shown(all));
+  if (step.value <= 0) return std::unexpected(say(kRangeStep, shown(all)));
   const int decimals = std::max({first.decimals, last.decimals, step.decimals});
   if (!scale(first, decimals) || !scale(last, decimals) || !scale(step, decimals))
-    return say(kRangeTooMany, shown(all), kMostValuesOfAxis);
-  if (last.value < first.value) return say(kRangeDescends, shown(all));
+    return std::unexpected(say(kRangeTooMany, shown(all), kMostValuesOfAxis));
+  if (last.value < first.value) return std::unexpected(say(kRangeDescends, shown(all)));
   const auto span = static_cast<std::uint64_t>(last.value) - static_cast<std::uint64_t>(first.value);
   if (span / static_cast<std::uint64_t>(step.value) >= kMostValuesOfAxis)
-    return say(kRangeTooMany, shown(all), kMostValuesOfAxis);
+    return std::unexpected(say(kRangeTooMany, shown(all), kMostValuesOfAxis));
   std::vector<std::string> values;
   const std::uint64_t steps = span / static_cast<std::uint64_t>(step.value);
   for (std::uint64_t i = 0; i <= steps; ++i)
@@ -221,7 +220,7 @@ std::optional<std::vector<std::string>> read_values(std::string_view text, const
     const std::string_view part = parts[i];
     if (i > 0 && is_rest_of_number(parts[i - 1], part)) {
       const std::string number = fmt::format("{},{}", parts[i - 1], part);
-      add_problem(where, describe(std::get<QuantityError>(parse_quantity(number))), {}, problems);
+      add_problem(where, describe(parse_quantity(number).error()), {}, problems);
       return {};
     }
     const auto range = range_of(part);
@@ -234,11 +233,11 @@ std::optional<std::vector<std::string>> read_values(std::string_view text, const
       continue;
     }
     auto expanded = expand(*range, part);
-    if (auto* error = std::get_if<UserText>(&expanded)) {
-      add_problem(where, std::move(*error), {}, problems);
+    if (!expanded) {
+      add_problem(where, std::move(expanded.error()), {}, problems);
       return {};
     }
-    const auto& more = std::get<std::vector<std::string>>(expanded);
+    const auto& more = expanded.value();
     values.insert(values.end(), more.begin(), more.end());
   }
   if (values.size() > kMostValuesOfAxis) {

@@ -33,7 +33,7 @@ bool is_joint(const ClaimToken& token) {
 }
 
 bool names_nodes(std::string_view text, const NodeNames& names) {
-  return std::holds_alternative<NodeSelection>(parse_selection(text, names));
+  return parse_selection(text, names).has_value();
 }
 
 std::optional<std::uint32_t> whole(std::string_view text) {
@@ -56,8 +56,7 @@ std::string counter_for(std::string_view op, std::uint32_t number) {
 std::string percentage_of(std::string_view number) {
   if (number.substr(0, 2) != "0.") return {};
   const auto read = parse_quantity(number, {.wanted = Unit::proportion});
-  const auto* wrong = std::get_if<QuantityError>(&read);
-  return wrong != nullptr ? wrong->suggestion : std::string();
+  return !read ? read.error().suggestion : std::string();
 }
 
 UserText advise_count(std::string_view claim, std::size_t inside, const NodeNames& names) {

@@ -1,6 +1,7 @@
 #include "sim/check/expectations.hpp"
 
 #include <algorithm>
+#include <expected>
 #include <limits>
 
 #include "sim/base/say.hpp"
@@ -51,12 +52,12 @@ class ExpectationsMaker {
       result_->first_group_end = groups[0].nodes.end();
   }
 
-  std::variant<std::shared_ptr<const Expectations>, std::vector<ExpectationError>> make() {
+  std::expected<std::shared_ptr<const Expectations>, std::vector<ExpectationError>> make() {
     std::vector<std::optional<Watch>> claims;
     for (std::size_t i = 0; i < setup_.expectations.size(); ++i) claims.push_back(read_expectation(i));
     read_samples();
     read_properties(claims);
-    if (!errors_.empty()) return std::move(errors_);
+    if (!errors_.empty()) return std::unexpected(std::move(errors_));
     for (std::size_t i = 0; i < claims.size(); ++i) {
       result_->expectations[i].watch = result_->watches.size();
       result_->watches.push_back(std::move(*claims[i]));
@@ -120,11 +121,11 @@ class ExpectationsMaker {
     e.window = read_window(index, spec);
     result_->expectations.push_back(std::move(e));
     auto claim = parse_claim(spec.claim.text, vocabulary_);
-    if (auto* wrong = std::get_if<ClaimError>(&claim)) {
-      fail(index, Part::claim, std::move(*wrong));
+    if (!claim) {
+      fail(index, Part::claim, std::move(claim.error()));
       return {};
     }
-    Watch watch = watch_of(std::get<Claim>(std::move(claim)));
+    Watch watch = watch_of(std::move(claim).value());
     const bool at_end = spec.mode == Mode::finally && !spec.by && !spec.within;
     if (watch.at_end_only && !at_end) fail_before_end(index, Part::claim, watch, spec.claim.text);
     return watch;
@@ -142,11 +143,11 @@ class ExpectationsMaker {
                                      const std::optional<ExpectationSpec::Source>& source) {
     if (!source) return {};
     auto parsed = parse_moment(source->text, vocabulary_);
-    if (auto* wrong = std::get_if<ClaimError>(&parsed)) {
-      fail(index, part, std::move(*wrong));
+    if (!parsed) {
+      fail(index, part, std::move(parsed.error()));
       return {};
     }
-    return std::get<WindowMoment>(std::move(parsed));
+    return std::move(parsed).value();
   }
 
   Window read_window(std::size_t index, const ExpectationSpec& spec) {
@@ -200,11 +201,11 @@ class ExpectationsMaker {
     }
     for (std::size_t i = 0; i < setup_.sample_of.size(); ++i) {
       auto measure = parse_measure(setup_.sample_of[i], vocabulary_);
-      if (auto* wrong = std::get_if<ClaimError>(&measure)) {
-        fail(i, Part::sample, std::move(*wrong));
+      if (!measure) {
+        fail(i, Part::sample, std::move(measure.error()));
         continue;
       }
-      Operand& operand = std::get<Operand>(measure);
+      Operand& operand = measure.value();
       Watch reads;
       walk_operand(operand, [&](const Operand& one) { note(one, reads); });
       if (reads.at_end_only) fail_before_end(i, Part::sample, reads, setup_.sample_of[i]);
@@ -250,10 +251,10 @@ class ExpectationsMaker {
     }
     visited_[property] = Visit::under_way;
     auto claim = parse_claim(info.claim, vocabulary_, info.home);
-    if (auto* wrong = std::get_if<ClaimError>(&claim)) {
-      fail(property, Part::property, std::move(*wrong));
+    if (!claim) {
+      fail(property, Part::property, std::move(claim.error()));
     } else {
-      Watch watch = watch_of(std::get<Claim>(std::move(claim)));
+      Watch watch = watch_of(std::move(claim).value());
       if (watch.at_end_only) fail_before_end(property, Part::property, watch, info.claim);
       for (const std::size_t read : watch.properties) visit(read);
       result_->property_of_watch.push_back(property);
@@ -450,7 +451,7 @@ bool Expectations::reads(std::size_t expectation, std::string_view metric) const
   return in_watch(watches[expectations[expectation].watch], in_watch);
 }
 
-std::variant<std::shared_ptr<const Expectations>, std::vector<ExpectationError>> make_expectations(
+std::expected<std::shared_ptr<const Expectations>, std::vector<ExpectationError>> make_expectations(
     ExpectationsSetup setup) {
   return ExpectationsMaker(std::move(setup)).make();
 }

@@ -3,13 +3,13 @@
 // node which claims must be looked at again when it changes. Immutable, shared by all copies of a judge.
 
 #include <cstdint>
+#include <expected>
 #include <map>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <variant>
 #include <vector>
 
 #include "sim/base/ids.hpp"
@@ -203,7 +203,7 @@ struct Expectations {
 };
 
 /// All errors, or the expectations.
-std::variant<std::shared_ptr<const Expectations>, std::vector<ExpectationError>> make_expectations(
+std::expected<std::shared_ptr<const Expectations>, std::vector<ExpectationError>> make_expectations(
     ExpectationsSetup setup);
 
 }  // namespace netsplit

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <expected>
 
 #include "sim/base/say.hpp"
 #include "sim/base/suggest.hpp"
@@ -214,25 +215,25 @@ ClaimError NameLookup::ambiguous(NameUse name, const std::vector<Hit>& hits, std
   return {name.offset, say(sentence::claim_ambiguous, in_quotes(name.text)), which_of(choices)};
 }
 
-std::variant<std::vector<Operand>, ClaimError> NameLookup::its_field(NameUse name,
+std::expected<std::vector<Operand>, ClaimError> NameLookup::its_field(NameUse name,
                                                                      const NodeRanges& its) const {
   ItsField field;
   Operand operand;
   const GroupEntry* first = nullptr;
   for (const GroupEntry* group : groups_of(its)) {
     const std::vector<Hit> hits = fields(*group, name.text);
-    if (hits.size() > 1) return ambiguous(name, hits, "");
+    if (hits.size() > 1) return std::unexpected(ambiguous(name, hits, ""));
     if (hits.empty()) continue;
     if (!first) {
       first = group;
       operand.type = hits[0].type;
       operand.unit = hits[0].unit;
     } else if (operand.type != hits[0].type || operand.unit != hits[0].unit) {
-      return ClaimError{
+      return std::unexpected(ClaimError{
           name.offset,
           say(kClaimFieldTypesDiffer, in_quotes(name.text), type_name(operand.type, operand.unit),
               first->name, type_name(hits[0].type, hits[0].unit), group->name),
-          say(kClaimFieldTypesDifferHint)};
+          say(kClaimFieldTypesDifferHint)});
     }
     field.places.push_back({group->nodes, hits[0].field});
   }
@@ -241,14 +242,14 @@ std::variant<std::vector<Operand>, ClaimError> NameLookup::its_field(NameUse nam
   return std::vector<Operand>{std::move(operand)};
 }
 
-std::variant<std::vector<Operand>, ClaimError> NameLookup::node_field(NameUse name) const {
+std::expected<std::vector<Operand>, ClaimError> NameLookup::node_field(NameUse name) const {
   const std::size_t dot = name.text.find('.');
   if (dot == std::string_view::npos) return std::vector<Operand>{};
   const auto node = vocabulary_.names().find(name.text.substr(0, dot));
   const GroupEntry* group = node ? vocabulary_.group_of(*node) : nullptr;
   if (!group) return std::vector<Operand>{};
   const std::vector<Hit> hits = fields(*group, name.text.substr(dot + 1));
-  if (hits.size() > 1) return ambiguous(name, hits, name.text.substr(0, dot + 1));
+  if (hits.size() > 1) return std::unexpected(ambiguous(name, hits, name.text.substr(0, dot + 1)));
   if (hits.empty()) return std::vector<Operand>{};
   return std::vector<Operand>{Operand{NodeField{*node, hits[0].field}, hits[0].type, hits[0].unit, {}, 0}};
 }
@@ -263,21 +264,21 @@ std::size_t NameLookup::metric(std::string_view name) const {
   return vocabulary_.metric(fmt::format("{}.invoked", name));
 }
 
-std::variant<Operand, ClaimError> NameLookup::value(NameUse name, const NodeRanges* its) const {
-  auto of_its = its ? its_field(name, *its) : std::variant<std::vector<Operand>, ClaimError>{};
-  if (auto* error = std::get_if<ClaimError>(&of_its)) return std::move(*error);
+std::expected<Operand, ClaimError> NameLookup::value(NameUse name, const NodeRanges* its) const {
+  auto of_its = its ? its_field(name, *its) : std::expected<std::vector<Operand>, ClaimError>{};
+  if (!of_its) return std::unexpected(std::move(of_its.error()));
   auto of_node = node_field(name);
-  if (auto* error = std::get_if<ClaimError>(&of_node)) return std::move(*error);
-  auto found = std::get<std::vector<Operand>>(std::move(of_its));
-  for (Operand& operand : std::get<std::vector<Operand>>(of_node)) found.push_back(std::move(operand));
+  if (!of_node) return std::unexpected(std::move(of_node.error()));
+  auto found = std::move(of_its).value();
+  for (Operand& operand : of_node.value()) found.push_back(std::move(operand));
   if (found.size() > 1)
-    return ClaimError{name.offset, say(sentence::claim_ambiguous, in_quotes(name.text)), {}};
+    return std::unexpected(ClaimError{name.offset, say(sentence::claim_ambiguous, in_quotes(name.text)), {}});
   if (found.empty()) {
     if (const std::size_t m = metric(name.text); m != vocabulary_.metrics().size()) {
       const MetricInfo& metric = vocabulary_.metrics()[m];
       if (metric.is_distribution()) {
-        return ClaimError{name.offset, say(kClaimIsDistribution, name.text),
-                          say(sentence::claim_write, fmt::format("\"p99({})\"", name.text))};
+        return std::unexpected(ClaimError{name.offset, say(kClaimIsDistribution, name.text),
+                          say(sentence::claim_write, fmt::format("\"p99({})\"", name.text))});
       }
       found.push_back({MetricValue{m}, metric.type, metric.unit, {}, 0});
     } else if (const auto node = vocabulary_.names().find(name.text)) {
@@ -285,7 +286,7 @@ std::variant<Operand, ClaimError> NameLookup::value(NameUse name, const NodeRang
     } else if (const NodeRanges* group = vocabulary_.names().group(name.text)) {
       found.push_back({Literal{Value::set(nodes_of(*group))}, ValueType::nodes, Unit::none, {}, 0});
     } else {
-      return unknown(name, its);
+      return std::unexpected(unknown(name, its));
     }
   }
   found[0].text = std::string(name.text);
@@ -380,7 +381,7 @@ UserText NameLookup::names_hint(const NodeRanges* its) const {
   return say(kFieldsAndMetrics, fmt::format("{}", fmt::join(names, ", ")), metrics_hint(vocabulary_, false));
 }
 
-std::variant<std::size_t, ClaimError> NameLookup::distribution(NameUse name) const {
+std::expected<std::size_t, ClaimError> NameLookup::distribution(NameUse name) const {
   const auto& metrics = vocabulary_.metrics();
   const std::size_t found = vocabulary_.metric(name.text);
   if (found != metrics.size() && metrics[found].is_distribution()) return found;
@@ -389,8 +390,8 @@ std::variant<std::size_t, ClaimError> NameLookup::distribution(NameUse name) con
     if (metric.is_distribution()) known.push_back(metric.name);
   UserText hint = mean_which(name.text, known);
   if (hint.empty()) hint = metrics_hint(vocabulary_, true);
-  if (found != metrics.size()) return ClaimError{name.offset, say(kClaimNoStatistics, name.text), hint};
-  return ClaimError{name.offset, say(kClaimNoStatisticsOf, in_quotes(name.text)), hint};
+  if (found != metrics.size()) return std::unexpected(ClaimError{name.offset, say(kClaimNoStatistics, name.text), hint});
+  return std::unexpected(ClaimError{name.offset, say(kClaimNoStatisticsOf, in_quotes(name.text)), hint});
 }
 
 bool NameLookup::is_mark(std::string_view name) const {
@@ -400,7 +401,7 @@ bool NameLookup::is_mark(std::string_view name) const {
   });
 }
 
-std::variant<std::vector<MarkRef>, ClaimError> NameLookup::marks(NameUse name) const {
+std::expected<std::vector<MarkRef>, ClaimError> NameLookup::marks(NameUse name) const {
   std::vector<const MarkEntry*> found;
   std::vector<std::string> known, layers;
   for (const MarkEntry& m : vocabulary_.marks()) {
@@ -417,7 +418,7 @@ std::variant<std::vector<MarkRef>, ClaimError> NameLookup::marks(NameUse name) c
     for (const MarkEntry* m : found) add_once(layers, m->layer_name + "." + m->name);
   }
   if (layers.size() > 1) {
-    return ClaimError{name.offset, say(sentence::claim_ambiguous, in_quotes(name.text)), which_of(layers)};
+    return std::unexpected(ClaimError{name.offset, say(sentence::claim_ambiguous, in_quotes(name.text)), which_of(layers)});
   }
   if (found.empty()) {
     const UserText elsewhere = had_by(name.text);
@@ -426,7 +427,7 @@ std::variant<std::vector<MarkRef>, ClaimError> NameLookup::marks(NameUse name) c
     const std::string own = fmt::format("{}", fmt::join(known, ", "));
     if (!elsewhere.empty()) hint = known.empty() ? elsewhere : say(kOrOwnMarks, elsewhere, own);
     else if (hint.empty() && !known.empty()) hint = say(kOwnMarks, own);
-    return ClaimError{name.offset, say(kClaimNoMark, in_quotes(name.text)), std::move(hint)};
+    return std::unexpected(ClaimError{name.offset, say(kClaimNoMark, in_quotes(name.text)), std::move(hint)});
   }
   std::vector<MarkRef> marks;
   for (const MarkEntry* m : found) marks.push_back(m->mark);

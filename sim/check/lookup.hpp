@@ -3,9 +3,9 @@
 // parser.
 
 #include <cstddef>
+#include <expected>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "sim/check/claim.hpp"
@@ -25,11 +25,11 @@ class NameLookup {
   NameLookup(const Vocabulary& vocabulary, const ProtocolInfo* home) : vocabulary_(vocabulary), home_(home) {}
 
   /// A field, a metric, a node or a group. `its`: the nodes of the quantifier around, or null.
-  std::variant<Operand, ClaimError> value(NameUse name, const NodeRanges* its) const;
+  std::expected<Operand, ClaimError> value(NameUse name, const NodeRanges* its) const;
   /// A metric that has statistics.
-  std::variant<std::size_t, ClaimError> distribution(NameUse name) const;
+  std::expected<std::size_t, ClaimError> distribution(NameUse name) const;
   /// All marks of that name, of layers of one name.
-  std::variant<std::vector<MarkRef>, ClaimError> marks(NameUse name) const;
+  std::expected<std::vector<MarkRef>, ClaimError> marks(NameUse name) const;
   bool is_mark(std::string_view name) const;
 
  private:
@@ -44,8 +44,8 @@ class NameLookup {
   /// The groups that have nodes among `its`.
   std::vector<const GroupEntry*> groups_of(const NodeRanges& its) const;
   /// Empty if no group of these has it.
-  std::variant<std::vector<Operand>, ClaimError> its_field(NameUse name, const NodeRanges& its) const;
-  std::variant<std::vector<Operand>, ClaimError> node_field(NameUse name) const;
+  std::expected<std::vector<Operand>, ClaimError> its_field(NameUse name, const NodeRanges& its) const;
+  std::expected<std::vector<Operand>, ClaimError> node_field(NameUse name) const;
   std::size_t metric(std::string_view name) const;
   ClaimError ambiguous(NameUse name, const std::vector<Hit>& hits, std::string_view prefix) const;
   ClaimError unknown(NameUse name, const NodeRanges* its) const;

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <expected>
 #include <optional>
 
 #include "sim/base/parse_number.hpp"
@@ -39,13 +40,13 @@ std::optional<FaultId> fault_named(const Vocabulary& vocabulary, std::string_vie
   return FaultId{static_cast<std::uint32_t>(found - faults.begin())};
 }
 
-std::variant<WindowMoment, ClaimError> time_moment(std::string_view text) {
+std::expected<WindowMoment, ClaimError> time_moment(std::string_view text) {
   const auto quantity = parse_quantity(text, {Unit::duration, false});
-  if (const auto* wrong = std::get_if<QuantityError>(&quantity)) {
-    return ClaimError{0, describe(*wrong), {}};
+  if (!quantity) {
+    return std::unexpected(ClaimError{0, describe(quantity.error()), {}});
   }
   WindowMoment moment;
-  moment.time = SimTime{duration_of(std::get<Quantity>(quantity))};
+  moment.time = SimTime{duration_of(quantity.value())};
   return moment;
 }
 
@@ -58,12 +59,12 @@ ClaimError unknown_moment(std::string_view text, const Vocabulary& vocabulary) {
 }
 
 /// A fault or a mark without its number.
-std::variant<WindowMoment, ClaimError> named_moment(std::string_view name, const Vocabulary& vocabulary) {
+std::expected<WindowMoment, ClaimError> named_moment(std::string_view name, const Vocabulary& vocabulary) {
   WindowMoment moment;
   const auto fault = fault_named(vocabulary, name);
   const NameLookup lookup(vocabulary, nullptr);
   if (fault && lookup.is_mark(name)) {
-    return ClaimError{0, say(sentence::claim_ambiguous, in_quotes(name)), say(kWindowFaultAndMarkHint)};
+    return std::unexpected(ClaimError{0, say(sentence::claim_ambiguous, in_quotes(name)), say(kWindowFaultAndMarkHint)});
   }
   if (fault) {
     moment.kind = WindowMoment::Kind::fault;
@@ -72,9 +73,9 @@ std::variant<WindowMoment, ClaimError> named_moment(std::string_view name, const
   }
   if (lookup.is_mark(name)) {
     auto marks = lookup.marks({name, 0});
-    if (auto* wrong = std::get_if<ClaimError>(&marks)) return std::move(*wrong);
+    if (!marks) return std::unexpected(std::move(marks.error()));
     moment.kind = WindowMoment::Kind::mark;
-    moment.marks = std::get<std::vector<MarkRef>>(std::move(marks));
+    moment.marks = std::move(marks).value();
     return moment;
   }
   if (ends_with_end(name)) {
@@ -84,12 +85,12 @@ std::variant<WindowMoment, ClaimError> named_moment(std::string_view name, const
       return moment;
     }
   }
-  return unknown_moment(name, vocabulary);
+  return std::unexpected(unknown_moment(name, vocabulary));
 }
 
 }  // namespace
 
-std::variant<WindowMoment, ClaimError> parse_moment(std::string_view text, const Vocabulary& vocabulary) {
+std::expected<WindowMoment, ClaimError> parse_moment(std::string_view text, const Vocabulary& vocabulary) {
   const bool is_time =
       !text.empty() && ((text[0] >= '0' && text[0] <= '9') || text[0] == '-' || text[0] == '+');
   if (is_time) return time_moment(text);
@@ -101,11 +102,11 @@ std::variant<WindowMoment, ClaimError> parse_moment(std::string_view text, const
   const std::string_view digits = end_behind ? tail.substr(0, tail.size() - kEnd.size()) : tail;
   const std::uint32_t occurrence = parse_number<std::uint32_t>(digits).value_or(0);
   if (occurrence == 0) {
-    return ClaimError{hash, say(kWindowNoOccurrence), {}};
+    return std::unexpected(ClaimError{hash, say(kWindowNoOccurrence), {}});
   }
   const std::string name = fmt::format("{}{}", text.substr(0, hash), end_behind ? kEnd : std::string_view{});
   auto moment = named_moment(name, vocabulary);
-  if (auto* found = std::get_if<WindowMoment>(&moment)) found->occurrence = occurrence;
+  if (moment) moment->occurrence = occurrence;
   return moment;
 }
 

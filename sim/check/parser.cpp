@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <expected>
 #include <utility>
 
 #include "sim/base/parse_number.hpp"
@@ -188,13 +189,12 @@ class ClaimParser : private ValueParser {
   std::optional<std::int64_t> share_of_nodes(Quantified::Count count) {
     const auto read =
         parse_quantity(quantity_in(token_), {.wanted = Unit::proportion, .allow_negative = false});
-    const auto* share = std::get_if<Quantity>(&read);
-    if (share == nullptr) return {};
+    if (!read) return {};
     if (count == Quantified::Count::exactly)
       stop_at(token_.offset, say(kClaimExactShare, token_.text), say(kClaimExactShareHint));
-    if (share->value > kWholeShare) stop_at(token_.offset, say(kClaimShareTooLarge, token_.text));
+    if (read->value > kWholeShare) stop_at(token_.offset, say(kClaimShareTooLarge, token_.text));
     take();
-    return share->value;
+    return read->value;
   }
 
   /// Returns the share of the nodes, in parts of 10^12, where no number of them is said.
@@ -352,23 +352,23 @@ class ClaimParser : private ValueParser {
 };
 
 template <class Result, class Parse>
-std::variant<Result, ClaimError> parse_with(Parse parse) {
+std::expected<Result, ClaimError> parse_with(Parse parse) {
   try {
     return parse();
   } catch (ParseStop& stop) {
     if (stop.error.hint.empty()) stop.error.hint = say(kClaimSeeHint);
-    return std::move(stop.error);
+    return std::unexpected(std::move(stop.error));
   }
 }
 
 }  // namespace
 
-std::variant<Claim, ClaimError> parse_claim(std::string_view text, const Vocabulary& vocabulary,
+std::expected<Claim, ClaimError> parse_claim(std::string_view text, const Vocabulary& vocabulary,
                                             const ProtocolInfo* home) {
   return parse_with<Claim>([&] { return ClaimParser(text, vocabulary, home).whole_claim(); });
 }
 
-std::variant<Operand, ClaimError> parse_measure(std::string_view text, const Vocabulary& vocabulary) {
+std::expected<Operand, ClaimError> parse_measure(std::string_view text, const Vocabulary& vocabulary) {
   return parse_with<Operand>([&] { return ClaimParser(text, vocabulary, nullptr).whole_measure(); });
 }
 

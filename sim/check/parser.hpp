@@ -10,8 +10,8 @@
 //   WORD
 
 #include <cstdint>
+#include <expected>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "sim/base/node_names.hpp"
@@ -26,14 +26,14 @@ using ClaimError = TextError;
 
 /// `home`: the protocol whose property the claim is; of two candidates, its own field or mark is meant.
 /// Any bytes may come in.
-std::variant<Claim, ClaimError> parse_claim(std::string_view text, const Vocabulary& vocabulary,
+std::expected<Claim, ClaimError> parse_claim(std::string_view text, const Vocabulary& vocabulary,
                                             const ProtocolInfo* home = nullptr);
 
 /// A number or a flag by itself, for `sample`: `messages.sent`, `p99(register.latency)`, `count(promote)`,
 /// `a.up`.
-std::variant<Operand, ClaimError> parse_measure(std::string_view text, const Vocabulary& vocabulary);
+std::expected<Operand, ClaimError> parse_measure(std::string_view text, const Vocabulary& vocabulary);
 
 /// `20s` · `cut` · `cut.end` · `promote` · `promote#2`
-std::variant<WindowMoment, ClaimError> parse_moment(std::string_view text, const Vocabulary& vocabulary);
+std::expected<WindowMoment, ClaimError> parse_moment(std::string_view text, const Vocabulary& vocabulary);
 
 }  // namespace netsplit

@@ -131,10 +131,10 @@ void ValueParser::unexpected_close() const {
 
 NodeRanges ValueParser::nodes_in(std::string_view text, std::size_t offset) const {
   auto selection = parse_selection(text, vocabulary_.names());
-  if (auto* wrong = std::get_if<TextError>(&selection)) {
-    stop_at(offset + wrong->offset, std::move(wrong->message), std::move(wrong->hint));
+  if (!selection) {
+    stop_at(offset + selection.error().offset, std::move(selection.error().message), std::move(selection.error().hint));
   }
-  const NodeSelection& nodes = std::get<NodeSelection>(selection);
+  const NodeSelection& nodes = selection.value();
   return nodes.is_drawn() ? ranges_of(nodes.resolve(vocabulary_.seed())) : fixed_ranges(nodes);
 }
 
@@ -163,11 +163,11 @@ ValueParser::Side ValueParser::value(const Text& expected) {
   if (is(Kind::open)) return function(name);
   auto meaning = lookup_.value({name.text, name.offset}, in_quantifier_ > 0 ? &its_.nodes : nullptr);
   Side side{{}, {}, true, name.text, name.offset};
-  if (auto* wrong = std::get_if<ClaimError>(&meaning)) {
+  if (!meaning) {
     if (begins_set(name)) return bare_set(name);
-    side.error = std::move(*wrong);
+    side.error = std::move(meaning.error());
   } else {
-    side.operand = std::get<Operand>(std::move(meaning));
+    side.operand = std::move(meaning).value();
   }
   return side;
 }
@@ -210,7 +210,7 @@ ValueParser::Side ValueParser::number() {
     const ClaimToken unit = token_;
     if (is(Kind::word)) {
       const std::string together = fmt::format("{}{}", token.text, unit.text);
-      if (std::holds_alternative<Quantity>(parse_quantity(together))) {
+      if (parse_quantity(together).has_value()) {
         stop_at(unit.offset, say(sentence::claim_expected_end, in_quotes(unit.text)),
                 say(sentence::claim_write, in_quotes(together)));
       }
@@ -224,10 +224,10 @@ ValueParser::Side ValueParser::number() {
             percentage.empty() ? UserText{} : say(kClaimShareIsWritten, percentage));
   }
   const auto quantity = parse_quantity(quantity_in(token));
-  if (const auto* wrong = std::get_if<QuantityError>(&quantity)) {
-    stop_at(token.offset, describe(*wrong));
+  if (!quantity) {
+    stop_at(token.offset, describe(quantity.error()));
   }
-  const Quantity& q = std::get<Quantity>(quantity);
+  const Quantity& q = quantity.value();
   Side side = constant(token, Value::quantity(q.unit, q.value));
   return q.unit == Unit::proportion && is_word("of") ? part_of(token, std::move(side)) : side;
 }
@@ -282,15 +282,15 @@ operands::MetricStatistic ValueParser::statistic_of(Statistic statistic) {
   std::string owners;
   std::size_t offset = name.offset;
   auto found = lookup_.distribution({name.text, name.offset});
-  if (auto* wrong = std::get_if<ClaimError>(&found)) {
+  if (!found) {
     const std::size_t dot = name.text.find('.');
     const std::size_t rest = vocabulary_.metric(name.text.substr(dot + 1));
     if (rest == vocabulary_.metrics().size() || !vocabulary_.metrics()[rest].is_distribution())
-      throw ParseStop{std::move(*wrong)};
+      throw ParseStop{std::move(found.error())};
     found = rest;
     owners = name.text.substr(0, dot);
   }
-  operands::MetricStatistic source{statistic, std::get<std::size_t>(found)};
+  operands::MetricStatistic source{statistic, found.value()};
   const MetricInfo& metric = vocabulary_.metrics()[source.metric];
   const auto begins_period = [&] { return is_word("from") || is_word("until") || is_word("during"); };
   if (owners.empty() && take_word("of")) {
@@ -336,27 +336,26 @@ WindowMoment ValueParser::period_moment() {
   // "cut#2.end" has several tokens.
   while (!is(Kind::end) && !is(Kind::close) && token_.offset == end_) take();
   auto moment = parse_moment(since(offset), vocabulary_);
-  if (auto* wrong = std::get_if<ClaimError>(&moment))
-    stop_at(offset + wrong->offset, std::move(wrong->message), std::move(wrong->hint));
-  if (std::get<WindowMoment>(moment).kind == WindowMoment::Kind::mark)
+  if (!moment)
+    stop_at(offset + moment.error().offset, std::move(moment.error().message), std::move(moment.error().hint));
+  if (moment.value().kind == WindowMoment::Kind::mark)
     stop_at(offset, say(kPeriodNoMoment), say(kPeriodHint));
-  return std::get<WindowMoment>(std::move(moment));
+  return std::move(moment).value();
 }
 
 operands::MarkCount ValueParser::mark_count() {
   if (!is(Kind::word)) unexpected(sentence::claim_expected_value);
   const ClaimToken name = take();
   auto marks = lookup_.marks({name.text, name.offset});
-  if (auto* wrong = std::get_if<ClaimError>(&marks)) {
+  if (!marks) {
     const auto meaning = lookup_.value({name.text, name.offset}, in_quantifier_ > 0 ? &its_.nodes : nullptr);
-    const auto* other = std::get_if<Operand>(&meaning);
-    if (other != nullptr && other->type == ValueType::nodes)
-      wrong->hint = say(sentence::claim_write, fmt::format("\"size({})\"", name.text));
+    if (meaning && meaning->type == ValueType::nodes)
+      marks.error().hint = say(sentence::claim_write, fmt::format("\"size({})\"", name.text));
     if (UserText advice = advise_count(text_, name.offset, vocabulary_.names()); !advice.empty())
-      wrong->hint = std::move(advice);
-    throw ParseStop{std::move(*wrong)};
+      marks.error().hint = std::move(advice);
+    throw ParseStop{std::move(marks.error())};
   }
-  operands::MarkCount count{std::get<std::vector<MarkRef>>(std::move(marks)), true, {}, 0};
+  operands::MarkCount count{std::move(marks).value(), true, {}, 0};
   if (take_word("by")) {
     const std::size_t offset = token_.offset;
     const std::string_view text = raw_until(')', kClaimExpectedClose, {});
@@ -381,8 +380,8 @@ Operand ValueParser::over_nodes(const ClaimToken& function) {
   const NodeRanges nodes = nodes_in(text, offset);
   if (nodes.empty()) stop_at(offset, say(sentence::claim_no_nodes, in_quotes(text)));
   auto meaning = lookup_.value({name.text, name.offset}, &nodes);
-  if (auto* wrong = std::get_if<ClaimError>(&meaning)) throw ParseStop{std::move(*wrong)};
-  const Operand& found = std::get<Operand>(meaning);
+  if (!meaning) throw ParseStop{std::move(meaning.error())};
+  const Operand& found = meaning.value();
   const auto* field = std::get_if<operands::ItsField>(&found.source);
   if (field == nullptr) stop_at(name.offset, say(kClaimNotEachOnes, in_quotes(name.text)));
   const bool is_sum = function.text == "sum";

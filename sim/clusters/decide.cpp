@@ -64,8 +64,7 @@ std::optional<FieldValue> value_of(const FieldInfo& field, const std::string& te
       return {};
     case FieldType::duration: {
       const auto read = parse_quantity(text, {.wanted = Unit::duration});
-      const auto* quantity = std::get_if<Quantity>(&read);
-      return quantity != nullptr && quantity->value >= 0 ? std::optional(FieldValue{quantity->value})
+      return read && read->value >= 0 ? std::optional(FieldValue{read->value})
                                                          : std::nullopt;
     }
     case FieldType::node: {

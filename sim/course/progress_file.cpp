@@ -154,7 +154,7 @@ class ProgressReader {
   GivenAnswer first_format_answer(const JsonMember& member) {
     const std::size_t space = member.key.find(' ');
     const auto at = read_time(member.key.substr(0, space));
-    return {.at = expect(std::holds_alternative<Duration>(at)) ? std::get<Duration>(at) : Duration{0},
+    return {.at = expect(at.has_value()) ? at.value() : Duration{0},
             .question = both(member.key.substr(space + 1)),
             .answer = both(member.value.text())};
   }

@@ -37,8 +37,8 @@ constexpr std::string_view kVerdictWords[] = {"true", "with-conditions", "outdat
 Quantity read_value(FileReader& reader, const Spot& spot) {
   if (!spot->is_string()) return {Unit::none, reader.read_whole(spot, INT64_MIN, INT64_MAX).value_or(0)};
   const QuantityOrError read = parse_quantity(spot->text());
-  if (const auto* quantity = std::get_if<Quantity>(&read)) return *quantity;
-  reader.error(spot, describe(std::get<QuantityError>(read)));
+  if (read) return *read;
+  reader.error(spot, describe(read.error()));
   return {};
 }
 

@@ -61,10 +61,9 @@ Puzzle::Setting::Option read_option(FileReader& reader, const Spot& spot) {
   if (value == nullptr || spot->find("title") == nullptr) {
     const std::string text = setting_text(spot.json());
     const QuantityOrError read = parse_quantity(text);
-    const auto* time = std::get_if<Quantity>(&read);
-    return {time != nullptr && time->unit == Unit::duration
-                ? both(duration_of(*time))
-                : both(with_space_before_unit(text, time != nullptr)),
+    return {read && read->unit == Unit::duration
+                ? both(duration_of(*read))
+                : both(with_space_before_unit(text, read.has_value())),
             text};
   }
   const KeyInfo keys[] = {{"title"}, {"value"}};
@@ -88,8 +87,7 @@ bool descends(const Puzzle::Setting& setting) {
   if (setting.options.empty()) return false;
   const QuantityOrError front = parse_quantity(setting.options.front().title.en),
                         back = parse_quantity(setting.options.back().title.en);
-  const auto *first = std::get_if<Quantity>(&front), *last = std::get_if<Quantity>(&back);
-  return first != nullptr && last != nullptr && first->unit == last->unit && first->value > last->value;
+  return front && back && front->unit == back->unit && front->value > back->value;
 }
 
 Puzzle read_puzzle(FileReader& reader, const ObjectReader& object) {

@@ -184,12 +184,10 @@ std::optional<WindowMoment> mark_called(const std::string& text, const Blueprint
   // Where marks are called so, the name alone does not tell which one is meant.
   const std::string name = text.substr(0, text.find('#'));
   const auto is_called_so = [&](const MarkEntry& mark) { return mark.name == name; };
-  if (const auto* const wrong = std::get_if<ClaimError>(&moment);
-      wrong != nullptr && std::any_of(vocabulary.marks().begin(), vocabulary.marks().end(), is_called_so))
-    throw BadInput("why", wrong->message, wrong->hint);
-  const auto* const mark = std::get_if<WindowMoment>(&moment);
-  if (mark == nullptr || mark->kind != WindowMoment::Kind::mark) return std::nullopt;
-  return *mark;
+  if (!moment && std::any_of(vocabulary.marks().begin(), vocabulary.marks().end(), is_called_so))
+    throw BadInput("why", moment.error().message, moment.error().hint);
+  if (!moment || moment->kind != WindowMoment::Kind::mark) return std::nullopt;
+  return *moment;
 }
 
 /// The position of that mark in the story. Throws BadInput if there were fewer.

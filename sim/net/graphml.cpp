@@ -214,20 +214,20 @@ std::vector<Edge> GraphmlGraph::linked() const {
 }
 
 GraphmlOrError read_graphml(std::string_view text) {
-  if (text.size() > kMostGraphmlBytes) return GraphmlError{say(kGraphmlTooLarge, kMostGraphmlBytes >> 20), 0};
+  if (text.size() > kMostGraphmlBytes) return std::unexpected(GraphmlError{say(kGraphmlTooLarge, kMostGraphmlBytes >> 20), 0});
   try {
     if (const std::string gml = gml_of(text); !gml.empty()) return read_gml(gml);
     XmlText xml(text);
-    if (xml.error()) return *xml.error();
+    if (xml.error()) return std::unexpected(*xml.error());
     return GraphmlReader(xml).read();
   } catch (const GraphStop& stop) {
-    return stop.error;
+    return std::unexpected(stop.error);
   }
 }
 
 GraphmlOrError read_graphml_file(const std::filesystem::path& path) {
   const auto bytes = read_file(path.string(), {kMostGraphmlBytes});
-  if (!bytes) return GraphmlError{bytes.error().message, 0};
+  if (!bytes) return std::unexpected(GraphmlError{bytes.error().message, 0});
   return read_graphml(*bytes);
 }
 

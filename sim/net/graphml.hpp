@@ -5,11 +5,11 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <variant>
 #include <vector>
 
 #include "sim/base/ids.hpp"
@@ -86,7 +86,7 @@ struct GraphmlError {
   std::uint32_t line = 0;
 };
 
-using GraphmlOrError = std::variant<GraphmlGraph, GraphmlError>;
+using GraphmlOrError = std::expected<GraphmlGraph, GraphmlError>;
 
 /// Reads one graph, in GraphML or in GML: nodes, edges and the values named above. Passes over other values
 /// and what programs draw with. A node that holds a graph is a frame around that graph's nodes, and none

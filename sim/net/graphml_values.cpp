@@ -97,7 +97,7 @@ std::optional<double> factor_of_speed(std::string_view word) {
 std::optional<double> factor_of(std::string_view word, Unit unit) {
   const auto ours = [&](std::string_view name) -> std::optional<double> {
     const auto one = parse_quantity("1" + std::string(name), {unit, false});
-    if (const auto* quantity = std::get_if<Quantity>(&one)) return static_cast<double>(quantity->value);
+    if (one) return static_cast<double>(one->value);
     return {};
   };
   // "1.2.3ms" would go on with a number.
@@ -132,7 +132,7 @@ bool may_be_a_value(std::string_view text) {
       while (unit_end < rest.size() && (is_letter(rest[unit_end]) || rest[unit_end] == '/')) ++unit_end;
       const std::string_view value = rest.substr(0, unit_end);
       for (const Unit unit : {Unit::duration, Unit::bandwidth})
-        if (is_letter(value.back()) && std::holds_alternative<Quantity>(read_outside_quantity(value, unit)))
+        if (is_letter(value.back()) && read_outside_quantity(value, unit).has_value())
           return true;
     }
     begins_word = !is_letter(text[i]) && !is_digit(text[i]) && text[i] != '.' && text[i] != '-';
@@ -166,9 +166,9 @@ QuantityOrError read_outside_quantity(std::string_view text, Unit unit, std::str
   auto exactly = parse_quantity(text, {unit, false});
   const auto in_range = [&](const Quantity& quantity) -> QuantityOrError {
     if (unit != Unit::proportion || quantity.value <= quantity_units::kWhole) return quantity;
-    return QuantityError{QuantityError::Kind::out_of_range, std::string(text), {}, unit};
+    return std::unexpected(QuantityError{QuantityError::Kind::out_of_range, std::string(text), {}, unit});
   };
-  if (const auto* quantity = std::get_if<Quantity>(&exactly)) return in_range(*quantity);
+  if (exactly) return in_range(*exactly);
   std::string_view rest = text;
   const double number = take_number<double>(rest).value_or(-1);
   const bool is_number = number >= 0 && number - number == 0.0;
@@ -186,7 +186,7 @@ GraphmlLabel read_edge_label(std::string_view text) {
   GraphmlLabel label;
   const auto read = [](std::string_view part, Unit unit) -> std::optional<Quantity> {
     const auto found = read_outside_quantity(part, unit);
-    if (const auto* quantity = std::get_if<Quantity>(&found)) return *quantity;
+    if (found) return *found;
     return {};
   };
   while (!text.empty()) {
@@ -214,15 +214,14 @@ std::optional<GraphmlUnread> GraphmlColumn::settle() {
   for (const Value& value : values) {
     if (!meaning.is_sure) {
       const auto time = read_outside_quantity(value.text, Unit::duration);
-      const auto* quantity = std::get_if<Quantity>(&time);
-      if (quantity != nullptr && quantity->value == 0) continue;
+      if (time && time->value == 0) continue;
       return GraphmlUnread{name, value.text, {}, value.line};
     }
     const auto read = read_outside_quantity(value.text, meaning.unit, meaning.counts);
-    if (const auto* error = std::get_if<QuantityError>(&read)) {
-      return GraphmlUnread{name, value.text, describe(*error), value.line};
+    if (!read) {
+      return GraphmlUnread{name, value.text, describe(read.error()), value.line};
     }
-    ours.push_back(to_text(std::get<Quantity>(read)));
+    ours.push_back(to_text(read.value()));
   }
   for (std::size_t i = 0; i < ours.size(); ++i) values[i].text = std::move(ours[i]);
   return {};

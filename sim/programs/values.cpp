@@ -128,7 +128,7 @@ Text lasting_text(const Line& text) {
 std::optional<std::int64_t> number_from(FieldType type, const Line& value) {
   if (type == FieldType::duration && value.is_string()) {
     const auto read = parse_quantity(value.get<std::string>(), {.wanted = Unit::duration});
-    if (const auto* quantity = std::get_if<Quantity>(&read)) return quantity->value;
+    if (read) return read->value;
   }
   if (!value.is_number()) return {};
   const double number = value.get<double>() * (type == FieldType::proportion ? kDecimalParts : 1);

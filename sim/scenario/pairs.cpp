@@ -138,16 +138,16 @@ PairsOrError pairs_in(std::string_view text, const NodeNames& names, PairForms f
   pairs.text = std::string(text);
   if (operators.empty() && forms.nodes) {
     auto nodes = parse_selection(text, names, Rest::refused, forms.states);
-    if (auto* error = std::get_if<TextError>(&nodes)) return *error;
+    if (!nodes) return std::unexpected(nodes.error());
     pairs.kind = Pairs::Kind::between;
-    pairs.sides = {std::get<NodeSelection>(std::move(nodes)), select(names.all(), "all")};
+    pairs.sides = {std::move(nodes).value(), select(names.all(), "all")};
     return pairs;
   }
   if (operators.empty()) {
     // A wrong name is the nearer fault.
     auto nodes = parse_selection(text, names, Rest::allowed, forms.states);
-    if (auto* error = std::get_if<TextError>(&nodes)) return *error;
-    return TextError{0, say(kPairsOneSide), expected(forms)};
+    if (!nodes) return std::unexpected(nodes.error());
+    return std::unexpected(TextError{0, say(kPairsOneSide), expected(forms)});
   }
   pairs.kind = operators.front().kind;
   const auto bad = std::find_if(operators.begin(), operators.end(), [&](const Operator& op) {
@@ -155,34 +155,34 @@ PairsOrError pairs_in(std::string_view text, const NodeNames& names, PairForms f
   });
   if (bad != operators.end()) {
     const bool mixed = is_allowed(bad->kind, forms);
-    return TextError{bad->offset,
+    return std::unexpected(TextError{bad->offset,
                      mixed ? say(kPairsMixed, word_of_kind(pairs.kind), word_of_kind(bad->kind))
                            : say(kPairsFormRefused, word_of_kind(bad->kind)),
-                     mixed ? UserText{} : expected(forms)};
+                     mixed ? UserText{} : expected(forms)});
   }
   if (pairs.kind != Pairs::Kind::sides && operators.size() > 1) {
-    return TextError{operators[1].offset, say(kPairsTwoOnly, word_of_kind(pairs.kind)), {}};
+    return std::unexpected(TextError{operators[1].offset, say(kPairsTwoOnly, word_of_kind(pairs.kind)), {}});
   }
   if (operators.size() >= kMostSides) {
-    return TextError{operators[kMostSides - 1].offset, say(kPairsTooManySides, kMostSides), {}};
+    return std::unexpected(TextError{operators[kMostSides - 1].offset, say(kPairsTooManySides, kMostSides), {}});
   }
   std::vector<std::size_t> offsets;
   std::size_t begin = 0;
   for (std::size_t i = 0; i <= operators.size(); ++i) {
     const std::size_t end = i < operators.size() ? operators[i].offset : text.size();
     auto side = parse_selection(text.substr(begin, end - begin), names, Rest::allowed, forms.states);
-    if (auto* error = std::get_if<TextError>(&side)) {
-      error->offset += begin;
-      return *error;
+    if (!side) {
+      side.error().offset += begin;
+      return std::unexpected(side.error());
     }
-    if (std::get<NodeSelection>(side).terms.empty()) return TextError{begin, say(kPairsSideEmpty), {}};
-    pairs.sides.push_back(std::get<NodeSelection>(std::move(side)));
+    if (side.value().terms.empty()) return std::unexpected(TextError{begin, say(kPairsSideEmpty), {}});
+    pairs.sides.push_back(std::move(side).value());
     offsets.push_back(begin +
                       std::min(text.substr(begin, end - begin).find_first_not_of(" \t"), end - begin));
     if (i < operators.size()) begin = end + operators[i].length;
   }
-  if (auto error = overlap(pairs.sides, offsets, names, pairs.kind != Pairs::Kind::sides)) return *error;
-  if (auto error = check_rest(pairs.sides, offsets, names)) return *error;
+  if (auto error = overlap(pairs.sides, offsets, names, pairs.kind != Pairs::Kind::sides)) return std::unexpected(*error);
+  if (auto error = check_rest(pairs.sides, offsets, names)) return std::unexpected(*error);
   return pairs;
 }
 

@@ -1,8 +1,8 @@
 #pragma once
 // Which links a text means: sides `a..b | c..e`, one way `a..b -> c..e`, both ways between some `a - c`.
 
+#include <expected>
 #include <string_view>
-#include <variant>
 
 #include "sim/base/node_names.hpp"
 #include "sim/scenario/scenario.hpp"
@@ -18,7 +18,7 @@ struct PairForms {
   States states = States::refused;
 };
 
-using PairsOrError = std::variant<Pairs, TextError>;
+using PairsOrError = std::expected<Pairs, TextError>;
 
 /// Sides may not share a node, for no seed; but `-` and `->` may name one set twice: the links among its
 /// nodes. `rest` may stand on one side. Any bytes may come in.

@@ -200,8 +200,7 @@ class BookmarksReader {
       setup.expectations = claims_of({{}, std::vector{option}}, option.at, end);
       setup.all_properties = false;
       auto made = make_expectations(std::move(setup));
-      auto* errors = std::get_if<std::vector<ExpectationError>>(&made);
-      return errors != nullptr ? std::optional(std::move(errors->front().error)) : std::nullopt;
+      return !made ? std::optional(std::move(made.error().front().error)) : std::nullopt;
     };
     auto wrong = wrong_at(reading_.scenario.length);
     if (!wrong) return;
@@ -214,9 +213,9 @@ class BookmarksReader {
     Source read = source(spot);
     if (read.text.empty() || !claims_can_be_read()) return read;
     const auto measure = parse_measure(read.text, *vocabulary_);
-    if (const auto* wrong = std::get_if<ClaimError>(&measure)) {
-      reading_.error_in_text(spot, *wrong);
-    } else if (const Operand& operand = std::get<Operand>(measure); operand.type == ValueType::flag) {
+    if (!measure) {
+      reading_.error_in_text(spot, measure.error());
+    } else if (const Operand& operand = measure.value(); operand.type == ValueType::flag) {
       reading_.error_in_text(spot,
                              {operand.offset, say(kNumberIsFlag, operand.text), say(kNumberIsFlagHint)});
     }
@@ -227,10 +226,10 @@ class BookmarksReader {
     Source read = source(spot);
     if (read.text.empty() || !claims_can_be_read()) return read;
     auto claim = parse_claim(std::string(kTheOneNode) + read.text, *vocabulary_);
-    if (auto* wrong = std::get_if<ClaimError>(&claim)) {
-      wrong->offset -= std::min(wrong->offset, kTheOneNode.size());
-      reading_.error_in_text(spot, *wrong);
-    } else if (!asks_one_flag(std::get<Claim>(claim))) {
+    if (!claim) {
+      claim.error().offset -= std::min(claim.error().offset, kTheOneNode.size());
+      reading_.error_in_text(spot, claim.error());
+    } else if (!asks_one_flag(claim.value())) {
       reading_.error(spot, say(kNodeIsNoFlag, shown(read.text)), say(kNodeIsNoFlagHint));
     }
     return read;

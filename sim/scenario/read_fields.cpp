@@ -71,9 +71,8 @@ std::optional<Duration> configured_time(const Spot& spot, const FieldInfo& field
     if (!text.ends_with(word)) continue;
     const auto read = parse_quantity(std::string(text.substr(0, text.size() - word.size())).append(unit),
                                      {Unit::duration, false});
-    if (const auto* time = std::get_if<Quantity>(&read);
-        time != nullptr && duration_of(*time) <= kLongestDraw)
-      return duration_of(*time);
+    if (read && duration_of(*read) <= kLongestDraw)
+      return duration_of(*read);
   }
   return {};
 }

@@ -146,12 +146,12 @@ class GraphLinks {
   std::optional<std::int64_t> value(const std::optional<std::string>& text, Unit unit, std::uint32_t line) {
     if (!text) return {};
     const QuantityOrError read = read_outside_quantity(*text, unit);
-    if (const auto* quantity = std::get_if<Quantity>(&read)) {
+    if (read) {
       // A link of no bandwidth is one of which nothing is known.
-      if (unit == Unit::bandwidth && quantity->value == 0) return {};
-      return quantity->value;
+      if (unit == Unit::bandwidth && read->value == 0) return {};
+      return read->value;
     }
-    const auto& error = std::get<QuantityError>(read);
+    const auto& error = read.error();
     const auto same = std::find_if(faults_.begin(), faults_.end(), [&](const Fault& fault) {
       return fault.unit == unit && fault.error.kind == error.kind;
     });
@@ -313,12 +313,12 @@ std::optional<TopologyKind> read_graphml_topology(Reading& reading, const Spot& 
   const std::filesystem::path beside = std::filesystem::path(reading.scenario.file).parent_path();
   reading.scenario.topology_file = (beside / *name).string();
   const auto read = read_graphml_file(beside / *name);
-  if (const auto* error = std::get_if<GraphmlError>(&read)) {
-    reading.error(spot, error->line == 0 ? say(kGraphFile, shown(*name), error->what)
-                                         : say(kGraphLine, shown(*name), error->line, error->what));
+  if (!read) {
+    reading.error(spot, read.error().line == 0 ? say(kGraphFile, shown(*name), read.error().what)
+                                         : say(kGraphLine, shown(*name), read.error().line, read.error().what));
     return {};
   }
-  const auto& graph = std::get<GraphmlGraph>(read);
+  const auto& graph = read.value();
   if (graph.nodes.size() != reading.scenario.node_count()) {
     reading.error(spot, say(kGraphNodeCount, graph.nodes.size(), reading.scenario.node_count()));
     return {};

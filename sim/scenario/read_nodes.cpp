@@ -60,10 +60,10 @@ std::optional<std::vector<std::string>> names_in_list(Reading& reading, const Sp
   for (const Json& item : list->items())
     text += (text.empty() ? "" : ", ") + (item.is_string() ? item.text() : "?");
   auto parsed = parse_names(text, most);
-  if (const auto* wrong = std::get_if<TextError>(&parsed)) {
+  if (!parsed) {
     reading.wrong_kind(list, kKindOfNames);
     if (!text.empty() && text.find('?') == std::string::npos)
-      reading.error(list, wrong->message, wrong->hint);
+      reading.error(list, parsed.error().message, parsed.error().hint);
     return {};
   }
   reading.error(list, say(kNamesAsList), say(kNamesAsListHint, shown(text)));
@@ -81,8 +81,8 @@ std::optional<std::vector<std::string>> names_of_group(Reading& reading, const O
     if ((*names)->is_array()) return names_in_list(reading, *names, left);
     if (!(*names)->is_string()) return reading.wrong_kind(*names, kKindOfNames), std::nullopt;
     auto parsed = parse_names((*names)->text(), left);
-    if (const auto* wrong = std::get_if<TextError>(&parsed))
-      return reading.error_in_text(*names, *wrong), std::nullopt;
+    if (!parsed)
+      return reading.error_in_text(*names, parsed.error()), std::nullopt;
     warn_of_hyphen(reading, *names, std::get<0>(parsed));
     return std::get<0>(std::move(parsed));
   }
@@ -148,8 +148,8 @@ std::vector<std::string> read_roles(Reading& reading, const Spot& spot) {
 std::vector<std::string> read_hosts(Reading& reading, const Spot& spot) {
   if (!spot->is_string()) return reading.wrong_kind(spot, kKindOfNames), std::vector<std::string>{};
   auto parsed = parse_names(spot->text(), kMostNodes);
-  if (const auto* wrong = std::get_if<TextError>(&parsed))
-    return reading.error_in_text(spot, *wrong), std::vector<std::string>{};
+  if (!parsed)
+    return reading.error_in_text(spot, parsed.error()), std::vector<std::string>{};
   return std::get<0>(std::move(parsed));
 }
 

@@ -58,8 +58,7 @@ class TablesReader {
   std::optional<NodeSelection> nodes_of(const Spot& on) {
     if (as_written_ || !on->is_string()) return reading_.read_nodes(on);
     const auto read = parse_selection(on->text(), reading_.names);
-    const auto* const nodes = std::get_if<NodeSelection>(&read);
-    return nodes == nullptr ? std::nullopt : std::optional(*nodes);
+    return !read ? std::nullopt : std::optional(*read);
   }
 
   std::vector<std::string> texts(const Spot& spot) {

@@ -176,9 +176,9 @@ std::optional<Duration> take_bound(std::string& text, std::string_view word) {
   if (begin == std::string::npos) return {};
   const auto read =
       parse_quantity(text.substr(begin + word.size()), {.wanted = Unit::duration, .allow_negative = false});
-  if (!std::holds_alternative<Quantity>(read)) return {};
+  if (!read.has_value()) return {};
   text.erase(begin);
-  return duration_of(std::get<Quantity>(read));
+  return duration_of(read.value());
 }
 
 void read_after(Reading& reading, const Spot& spot, Moment& moment) {

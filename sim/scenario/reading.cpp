@@ -193,9 +193,9 @@ std::optional<std::int64_t> Reading::read_quantity(const Spot& spot, Unit unit, 
   if (!spot->is_string() && !spot->is_number()) return wrong_kind(spot, name_of(unit)), std::nullopt;
   const auto read = spot->is_string() ? parse_quantity(spot->text(), QuantityRules{unit, may_be_negative})
                                       : from_number(spot->number(), unit);
-  if (const auto* wrong = std::get_if<QuantityError>(&read))
-    return error(spot, describe(*wrong)), std::nullopt;
-  return std::get<Quantity>(read).value;
+  if (!read)
+    return error(spot, describe(read.error())), std::nullopt;
+  return read->value;
 }
 
 std::optional<Duration> Reading::read_time(const Spot& spot, TimeRules rules) {
@@ -275,13 +275,13 @@ std::optional<NodeSelection> Reading::read_nodes(const Spot& spot, States states
   if (!spot->is_string()) return wrong_kind(spot, kKindOfNodes), std::nullopt;
   if (!names_known || node_ranges_ > kMostNodeRanges) return {};
   auto read = parse_selection(spot->text(), names, Rest::refused, states);
-  if (auto* wrong = std::get_if<TextError>(&read); wrong != nullptr && states == States::allowed)
+  if (!read && states == States::allowed)
     if (UserText hint =
-            state_hint(scenario, spot->text().substr(std::min(wrong->offset, spot->text().size())));
+            state_hint(scenario, spot->text().substr(std::min(read.error().offset, spot->text().size())));
         !hint.empty())
-      wrong->hint = std::move(hint);
-  if (const auto* wrong = std::get_if<TextError>(&read)) return error_in_text(spot, *wrong), std::nullopt;
-  auto& selection = std::get<NodeSelection>(read);
+      read.error().hint = std::move(hint);
+  if (!read) return error_in_text(spot, read.error()), std::nullopt;
+  auto& selection = read.value();
   if (!within_budget(spot, selection)) return {};
   if (selection.terms.empty()) return error(spot, say(kReadNoNodes)), std::nullopt;
   return std::move(selection);
@@ -298,17 +298,17 @@ std::optional<NodeId> Reading::read_node(const Spot& spot) {
 std::optional<Pairs> Reading::read_pairs_text(const Spot& spot, std::string_view text, PairForms forms) {
   if (!names_known || node_ranges_ > kMostNodeRanges) return {};
   auto read = parse_pairs(text, names, forms);
-  if (const auto* wrong = std::get_if<TextError>(&read)) {
+  if (!read) {
     if (spot->is_string()) {
-      error_in_text(spot, *wrong);
+      error_in_text(spot, read.error());
     } else {
       Place place = spot.key_place();
-      if (place.known()) place.column += static_cast<std::uint32_t>(column_of(text, wrong->offset));
-      add(spot, place, wrong->message, wrong->hint, Severity::error, true);
+      if (place.known()) place.column += static_cast<std::uint32_t>(column_of(text, read.error().offset));
+      add(spot, place, read.error().message, read.error().hint, Severity::error, true);
     }
     return {};
   }
-  auto& pairs = std::get<Pairs>(read);
+  auto& pairs = read.value();
   for (const NodeSelection& side : pairs.sides) {
     if (!within_budget(spot, side)) return {};
   }

@@ -26,9 +26,9 @@ TimeWindow read_period(const std::string& text, const std::string& place, SimTim
   const std::size_t dots = text.find("..");
   const auto moment = [&](std::string_view part) {
     const auto parsed = parse_quantity(part, {.wanted = Unit::duration, .allow_negative = false});
-    if (const auto* error = std::get_if<QuantityError>(&parsed))
-      throw BadInput(place, describe(*error), say(kWriteWindow));
-    return SimTime{duration_of(std::get<Quantity>(parsed))};
+    if (!parsed)
+      throw BadInput(place, describe(parsed.error()), say(kWriteWindow));
+    return SimTime{duration_of(parsed.value())};
   };
   if (dots == std::string::npos) throw BadInput(place, say(kNoWindow), say(kWriteWindow));
   const std::string_view all = text;
@@ -40,9 +40,9 @@ TimeWindow read_period(const std::string& text, const std::string& place, SimTim
 
 NodeSet read_nodes(const std::string& text, const std::string& place, const Blueprint& blueprint) {
   const auto read = parse_selection(text, node_names(blueprint.scenario));
-  if (const auto* error = std::get_if<TextError>(&read))
-    throw BadInput(place, error->message, error->hint.empty() ? say(kWriteNodes) : error->hint);
-  NodeSet nodes = std::get<NodeSelection>(read).resolve(blueprint.seed);
+  if (!read)
+    throw BadInput(place, read.error().message, read.error().hint.empty() ? say(kWriteNodes) : read.error().hint);
+  NodeSet nodes = read.value().resolve(blueprint.seed);
   if (nodes.empty()) throw BadInput(place, say(kSelectsNobody, shown(text)), say(kWriteNodes));
   return nodes;
 }

@@ -31,19 +31,19 @@ std::string shown(const NodeSet& set) {
 /// The nodes by number, or "!column message; hint".
 std::string read(std::string_view text, Rest rest = Rest::refused) {
   const auto result = parse_selection(text, world(), rest);
-  if (const auto* error = std::get_if<TextError>(&result)) {
-    std::string said = "!" + std::string(1, static_cast<char>('0' + column_of(text, error->offset))) + " " +
-                       error->message.en;
-    if (!error->hint.en.empty()) said += "; " + error->hint.en;
-    REQUIRE_FALSE(error->message.es.empty());
+  if (!result) {
+    std::string said = "!" + std::string(1, static_cast<char>('0' + column_of(text, result.error().offset))) + " " +
+                       result.error().message.en;
+    if (!result.error().hint.en.empty()) said += "; " + result.error().hint.en;
+    REQUIRE_FALSE(result.error().message.es.empty());
     return said;
   }
-  const auto& selection = std::get<NodeSelection>(result);
+  const auto& selection = result.value();
   return selection.is_drawn() || selection.has_rest() ? "drawn" : shown(selection.resolve(1));
 }
 
 NodeSelection selection(std::string_view text) {
-  return std::get<NodeSelection>(parse_selection(text, world()));
+  return parse_selection(text, world()).value();
 }
 
 }  // namespace
@@ -143,7 +143,7 @@ TEST_CASE("hostile texts end in an error, not in a deep stack") {
 TEST_CASE("names of a group are expanded, with their width") {
   const auto names = [](std::string_view text) {
     const auto result = parse_names(text, 100);
-    if (const auto* error = std::get_if<TextError>(&result)) return "!" + error->message.en;
+    if (!result) return "!" + result.error().message.en;
     std::string all;
     for (const auto& name : std::get<0>(result)) all += (all.empty() ? "" : " ") + name;
     return all;
@@ -206,8 +206,8 @@ TEST_CASE("a range finds its nodes in whatever order they were named") {
   NodeNames names;
   for (const char* name : {"n3", "n1", "n2", "n09", "n10"}) REQUIRE(names.add(name));
   const auto all = parse_selection("n1..n3", names);
-  CHECK(std::get<NodeSelection>(all).reach() == NodeRanges{{NodeId{0}, 3}});
-  CHECK(std::get<NodeSelection>(parse_selection("n09..n10", names)).reach() == NodeRanges{{NodeId{3}, 2}});
+  CHECK(all.value().reach() == NodeRanges{{NodeId{0}, 3}});
+  CHECK(parse_selection("n09..n10", names).value().reach() == NodeRanges{{NodeId{3}, 2}});
   CHECK_FALSE(names.find("n9").has_value());
   CHECK(names.find("n09") == NodeId{3});
 }

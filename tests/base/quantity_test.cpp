@@ -21,15 +21,15 @@ constexpr std::int64_t kMin = std::numeric_limits<std::int64_t>::min();
 
 Quantity read(std::string_view text) {
   const QuantityOrError result = parse_quantity(text);
-  if (const auto* error = std::get_if<QuantityError>(&result)) FAIL(describe(*error, Language::english));
-  return std::get<Quantity>(result);
+  if (!result) FAIL(describe(result.error(), Language::english));
+  return result.value();
 }
 
 QuantityError refuse(std::string_view text, QuantityRules rules = {}) {
   const QuantityOrError result = parse_quantity(text, rules);
   INFO(text);
-  REQUIRE(std::holds_alternative<QuantityError>(result));
-  return std::get<QuantityError>(result);
+  REQUIRE(!result.has_value());
+  return result.error();
 }
 
 Quantity ns_of(std::int64_t value) { return {Unit::duration, value}; }
@@ -154,7 +154,7 @@ TEST_CASE("what is no number is refused, with the repair where it is plain") {
   for (const std::string_view text : {"ms", "-", "+", ".", "s5", "1.5.2s", "1e3s", "1.s", "--5s", "5 ",
                                       "5  s", "0x10s", "five seconds", "\xff\xfe", "1 000ms x"}) {
     INFO(text);
-    REQUIRE(std::holds_alternative<QuantityError>(parse_quantity(text)));
+    REQUIRE(!parse_quantity(text).has_value());
   }
   REQUIRE(refuse("").kind == Kind::empty);
   REQUIRE(refuse("1,5s").kind == Kind::bad_number);
@@ -226,23 +226,23 @@ TEST_CASE("the caller decides about the kind of unit and about negative values")
   REQUIRE(refuse("5s", {.wanted = Unit::bytes}).kind == Kind::wrong_unit);
   REQUIRE(describe(refuse("5s", {.wanted = Unit::bytes}), Language::english) == R"("5s" is not a size)");
   REQUIRE(refuse("-5s", {.allow_negative = false}).kind == Kind::negative);
-  REQUIRE(std::get<Quantity>(parse_quantity("5s", {.wanted = Unit::duration, .allow_negative = false})) ==
+  REQUIRE(parse_quantity("5s", {.wanted = Unit::duration, .allow_negative = false}).value() ==
           ns_of(5'000'000'000));
 }
 
 TEST_CASE("bare numbers mean something only as a proportion or a count") {
   const auto kind = [](double number, Unit unit) {
-    return std::get<QuantityError>(from_number(number, unit)).kind;
+    return from_number(number, unit).error().kind;
   };
-  REQUIRE(std::get<Quantity>(from_number(0.01, Unit::proportion)) == read("1%"));
-  REQUIRE(std::get<Quantity>(from_number(0.0, Unit::proportion)) == read("0%"));
-  REQUIRE(std::get<Quantity>(from_number(1.0, Unit::proportion)) == read("100%"));
-  REQUIRE(std::get<Quantity>(from_number(-3.0, Unit::none)) == Quantity{Unit::none, -3});
+  REQUIRE(from_number(0.01, Unit::proportion).value() == read("1%"));
+  REQUIRE(from_number(0.0, Unit::proportion).value() == read("0%"));
+  REQUIRE(from_number(1.0, Unit::proportion).value() == read("100%"));
+  REQUIRE(from_number(-3.0, Unit::none).value() == Quantity{Unit::none, -3});
   REQUIRE(kind(5.0, Unit::proportion) == Kind::out_of_range);
   REQUIRE(kind(-0.1, Unit::proportion) == Kind::negative);
   REQUIRE(kind(350.0, Unit::duration) == Kind::no_unit);
-  REQUIRE(std::get<QuantityError>(from_number(350.0, Unit::duration)).suggestion == "350ms");
-  REQUIRE(std::get<QuantityError>(from_number(1e300, Unit::duration)).suggestion.empty());
+  REQUIRE(from_number(350.0, Unit::duration).error().suggestion == "350ms");
+  REQUIRE(from_number(1e300, Unit::duration).error().suggestion.empty());
   REQUIRE(kind(0.5, Unit::none) == Kind::too_precise);
   REQUIRE(kind(1e19, Unit::none) == Kind::overflow);
   REQUIRE(kind(std::numeric_limits<double>::quiet_NaN(), Unit::proportion) == Kind::bad_number);
@@ -305,11 +305,11 @@ TEST_CASE("no bytes whatever crash the reader, and what it accepts it writes bac
                     : static_cast<char>(stream.below(256));
     }
     const QuantityOrError result = parse_quantity(text);
-    if (const auto* quantity = std::get_if<Quantity>(&result)) {
+    if (result) {
       ++accepted;
-      if (read(to_text(*quantity)) != *quantity) FAIL(text);
+      if (read(to_text(*result)) != *result) FAIL(text);
     } else {
-      const auto& error = std::get<QuantityError>(result);
+      const auto& error = result.error();
       if (describe(error, Language::spanish).empty()) FAIL(text);
     }
   }

@@ -128,7 +128,7 @@ struct Court {
                                                      std::shared_ptr<const Vocabulary> words) {
     setup.vocabulary = std::move(words);
     if (setup.end == kForever) setup.end = at(100);
-    return std::get<std::shared_ptr<const Expectations>>(make_expectations(std::move(setup)));
+    return make_expectations(std::move(setup)).value();
   }
   static ExpectationsSetup one(ExpectationSpec text) {
     ExpectationsSetup setup;

@@ -370,8 +370,7 @@ TEST_CASE("wrong windows are said before the run") {
     ExpectationsSetup setup = Court::one(std::move(text));
     setup.vocabulary = make_vocabulary();
     const auto made = make_expectations(std::move(setup));
-    const auto* errors = std::get_if<std::vector<ExpectationError>>(&made);
-    return errors ? std::optional(errors->at(0).part) : std::nullopt;
+    return !made ? std::optional(made.error().at(0).part) : std::nullopt;
   };
   using Part = ExpectationError::Part;
   CHECK(part({.claim = "a.up"}) == std::nullopt);

@@ -282,7 +282,7 @@ TEST_CASE("samples without end or measure are refused") {
     setup.end = at(100);
     setup.sample_every = every;
     setup.sample_of = {of};
-    return std::holds_alternative<std::vector<ExpectationError>>(make_expectations(std::move(setup)));
+    return !make_expectations(std::move(setup)).has_value();
   };
   CHECK(refused(Duration{1}, "a.term"));
   CHECK(refused(std::chrono::seconds{1}, "a.members"));

@@ -16,15 +16,15 @@ namespace {
 std::string error_in(const std::string& text) {
   const auto vocabulary = make_vocabulary();
   const auto claim = parse_claim(text, *vocabulary);
-  if (const auto* wrong = std::get_if<ClaimError>(&claim)) {
-    return fmt::format("{}: {}; {}", column_of(text, wrong->offset), wrong->message.en, wrong->hint.en);
+  if (!claim) {
+    return fmt::format("{}: {}; {}", column_of(text, claim.error().offset), claim.error().message.en, claim.error().hint.en);
   }
   return "";
 }
 
 Claim claim_of(const std::string& text) {
   const auto vocabulary = make_vocabulary();
-  return std::get<Claim>(parse_claim(text, *vocabulary));
+  return parse_claim(text, *vocabulary).value();
 }
 
 struct Rejected {
@@ -208,9 +208,8 @@ TEST_CASE("a word that a field never holds is an error; a field of free text is 
       {{kMembership, "membership", protocol("membership", {status, field("note", ValueType::word)})}});
   const auto error = [&](const std::string& text) {
     const auto claim = parse_claim(text, vocabulary);
-    const auto* wrong = std::get_if<ClaimError>(&claim);
-    return wrong == nullptr ? ""
-                            : fmt::format("{}: {}; {}", wrong->offset, wrong->message.en, wrong->hint.en);
+    return claim ? ""
+                            : fmt::format("{}: {}; {}", claim.error().offset, claim.error().message.en, claim.error().hint.en);
   };
   CHECK(error("a.status == upp") == "12: a.status is never \"upp\"; did you mean up?");
   CHECK(error("all of member: status != jonning") ==
@@ -262,7 +261,7 @@ TEST_CASE("every sentence about a claim has a Spanish one") {
   const auto vocabulary = make_vocabulary();
   for (const char* text : {"", "a.primry", "a.backlog < 350", "all of x: suspects == {}", "a.term = 3"}) {
     const auto claim = parse_claim(text, *vocabulary);
-    const auto& wrong = std::get<ClaimError>(claim);
+    const auto& wrong = claim.error();
     CHECK_FALSE(wrong.message.es.empty());
     CHECK(wrong.message.es != wrong.message.en);
     CHECK(wrong.hint.es.empty() == wrong.hint.en.empty());
@@ -333,7 +332,7 @@ TEST_CASE("a set of nodes needs no braces where it can be nothing else") {
   CHECK(error_in("b.suspects == any 2 of nobody").substr(0, 3) == "24:");
   // Drawn as the timeline draws it from the same text.
   const auto vocabulary = make_vocabulary();
-  const auto drawn = std::get<NodeSelection>(parse_selection("any 2 of member", vocabulary->names()));
+  const auto drawn = parse_selection("any 2 of member", vocabulary->names()).value();
   CHECK(right("b.suspects == any 2 of member") == Value::set(drawn.resolve(vocabulary->seed())));
   // A field's word stays one.
   CHECK(right("a.role == all") == Value::text("all"));
@@ -359,8 +358,7 @@ TEST_CASE("a property's claim means its own protocol's field where two have the 
   const ProtocolInfo* phi = vocabulary->groups()[2].layers[0].protocol.get();
   REQUIRE(phi->name == "phi-accrual");
   const auto claim = parse_claim("all of all: suspects == {}", *vocabulary, phi);
-  const auto* wrong = std::get_if<ClaimError>(&claim);
-  REQUIRE(wrong == nullptr);
+  REQUIRE(claim);
 }
 
 TEST_CASE("a hostile claim is refused in bounded depth and length") {
@@ -380,7 +378,7 @@ TEST_CASE("a hostile claim is refused in bounded depth and length") {
 TEST_CASE("a measure is a number or a flag") {
   const auto vocabulary = make_vocabulary();
   const auto works = [&](const char* text) {
-    return std::holds_alternative<Operand>(parse_measure(text, *vocabulary));
+    return parse_measure(text, *vocabulary).has_value();
   };
   CHECK(works("messages.sent"));
   CHECK(works("p99(register.latency)"));
@@ -400,7 +398,7 @@ TEST_CASE("a measure is a number or a flag") {
 TEST_CASE("moments are times, faults, their ends and marks, with a number") {
   const auto vocabulary = make_vocabulary();
   const auto moment = [&](const char* text) {
-    return std::get<WindowMoment>(parse_moment(text, *vocabulary));
+    return parse_moment(text, *vocabulary).value();
   };
   CHECK(moment("20s").time == at(20));
   CHECK(moment("cut").kind == WindowMoment::Kind::fault);
@@ -415,8 +413,7 @@ TEST_CASE("moments are times, faults, their ends and marks, with a number") {
 
   const auto error = [&](const char* text) {
     const auto parsed = parse_moment(text, *vocabulary);
-    const auto* wrong = std::get_if<ClaimError>(&parsed);
-    return wrong ? fmt::format("{}: {}; {}", wrong->offset, wrong->message.en, wrong->hint.en)
+    return !parsed ? fmt::format("{}: {}; {}", parsed.error().offset, parsed.error().message.en, parsed.error().hint.en)
                  : std::string();
   };
   CHECK(error("").find("no time, fault or mark") != std::string::npos);

@@ -21,8 +21,7 @@ Court counting(const std::string& claim, Mode mode = Mode::eventually) {
 
 std::string wrong_with(const std::string& claim) {
   const auto read = parse_claim(claim, *make_vocabulary());
-  const auto* error = std::get_if<ClaimError>(&read);
-  return error == nullptr ? "" : error->message.en + " | " + error->hint.en;
+  return read ? "" : read.error().message.en + " | " + read.error().hint.en;
 }
 
 }  // namespace

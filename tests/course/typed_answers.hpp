@@ -25,7 +25,7 @@ inline std::vector<TypedAnswer> typed_answers() {
   for (const Json& row : table.items()) {
     const Json& truth = *row.find("truth");
     const Quantity value = truth.is_integer() ? Quantity{Unit::none, truth.integer()}
-                                              : std::get<Quantity>(parse_quantity(truth.text()));
+                                              : parse_quantity(truth.text()).value();
     for (const char* verdict : {"right", "wrong", "refused"})
       for (const Json& typed : row.find(verdict)->items()) all.push_back({value, typed.text(), verdict});
   }

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <string>
-#include <variant>
 
 #include "sim/base/random.hpp"
 #include "sim/net/graphml.hpp"
@@ -14,17 +13,16 @@ namespace {
 
 GraphmlGraph graph_of_gml(const std::string& text) {
   auto read = read_graphml(text);
-  if (const auto* error = std::get_if<GraphmlError>(&read)) FAIL(error->line << ": " << error->what.en);
-  return std::get<GraphmlGraph>(std::move(read));
+  if (!read) FAIL(read.error().line << ": " << read.error().what.en);
+  return std::move(read).value();
 }
 
 /// "line: what", or an empty text when it was read.
 std::string error_of_gml(const std::string& text) {
   const auto read = read_graphml(text);
-  const auto* error = std::get_if<GraphmlError>(&read);
-  if (error == nullptr) return "";
-  REQUIRE_FALSE(error->what.es.empty());
-  return fmt::format("{}: {}", error->line, error->what.en);
+  if (read) return "";
+  REQUIRE_FALSE(read.error().what.es.empty());
+  return fmt::format("{}: {}", read.error().line, read.error().what.en);
 }
 
 /// As Shadow has it: a path from each place to itself and, by direction, to the others.
@@ -149,8 +147,8 @@ TEST_CASE("no damage to a GML file does worse than an error") {
       else text.erase(where, static_cast<std::size_t>(stream.below(30)));
     }
     const auto read = read_graphml(text);
-    if (const auto* graph = std::get_if<GraphmlGraph>(&read)) {
-      for (const GraphmlEdge& edge : graph->edges) REQUIRE(edge.to.index() < graph->nodes.size());
+    if (read) {
+      for (const GraphmlEdge& edge : read->edges) REQUIRE(edge.to.index() < read->nodes.size());
     } else {
       ++refused;
     }

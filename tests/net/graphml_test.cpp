@@ -17,17 +17,16 @@ namespace {
 
 GraphmlGraph graph_of(const std::string& text) {
   auto read = read_graphml(text);
-  if (const auto* error = std::get_if<GraphmlError>(&read)) FAIL(error->line << ": " << error->what.en);
-  return std::get<GraphmlGraph>(std::move(read));
+  if (!read) FAIL(read.error().line << ": " << read.error().what.en);
+  return std::move(read).value();
 }
 
 /// "line: what", or an empty text when it was read.
 std::string error_of(const std::string& text) {
   const auto read = read_graphml(text);
-  const auto* error = std::get_if<GraphmlError>(&read);
-  if (error == nullptr) return "";
-  REQUIRE_FALSE(error->what.es.empty());
-  return fmt::format("{}: {}", error->line, error->what.en);
+  if (read) return "";
+  REQUIRE_FALSE(read.error().what.es.empty());
+  return fmt::format("{}: {}", read.error().line, read.error().what.en);
 }
 
 /// A graph with this inside.
@@ -290,8 +289,8 @@ TEST_CASE("no damage to a file does worse than an error") {
       if (what == 2) text.insert(where, text.substr(static_cast<std::size_t>(stream.below(text.size())), 20));
     }
     const auto read = read_graphml(text);
-    if (const auto* graph = std::get_if<GraphmlGraph>(&read)) {
-      for (const GraphmlEdge& edge : graph->edges) REQUIRE(edge.to.index() < graph->nodes.size());
+    if (read) {
+      for (const GraphmlEdge& edge : read->edges) REQUIRE(edge.to.index() < read->nodes.size());
     } else {
       ++refused;
     }
@@ -303,7 +302,7 @@ TEST_CASE("a file is read from disk, and one that cannot be says why") {
   namespace fs = std::filesystem;
   const auto error = [](const fs::path& path) {
     const auto read = read_graphml_file(path);
-    return std::holds_alternative<GraphmlError>(read) ? std::get<GraphmlError>(read).what.en : "";
+    return !read.has_value() ? read.error().what.en : "";
   };
   const fs::path folder = fs::temp_directory_path();
   CHECK(error(folder / "netsplit-no-such-file.graphml") == "there is no such file");
@@ -315,8 +314,8 @@ TEST_CASE("a file is read from disk, and one that cannot be says why") {
   REQUIRE(std::fwrite(kNetworkx.data(), 1, kNetworkx.size(), scratch.get()) == kNetworkx.size());
   REQUIRE(std::fflush(scratch.get()) == 0);
   const auto read = read_graphml_file(here);
-  REQUIRE(std::holds_alternative<GraphmlGraph>(read));
-  CHECK(std::get<GraphmlGraph>(read).nodes.size() == 3);
+  REQUIRE(read.has_value());
+  CHECK(read.value().nodes.size() == 3);
   fs::resize_file(here, kMostGraphmlBytes + 1);  // Sparse: it takes no room.
   CHECK(error(here) == "too large: 64 MiB is the most");
 }

@@ -16,9 +16,9 @@ namespace {
 /// In our units, or "no: " and why.
 std::string in_ours(std::string_view text, Unit unit, std::string_view counts = {}) {
   const auto quantity = read_outside_quantity(text, unit, counts);
-  if (const auto* error = std::get_if<QuantityError>(&quantity))
-    return "no: " + describe(*error, Language::english);
-  return to_text(std::get<Quantity>(quantity));
+  if (!quantity)
+    return "no: " + describe(quantity.error(), Language::english);
+  return to_text(quantity.value());
 }
 
 using Attributes = std::vector<std::pair<std::string, std::string>>;
@@ -42,8 +42,8 @@ GraphmlGraph graph_with(const std::vector<Attributes>& edges, const std::string&
     if (of_nodes.find(name) != std::string::npos)
       keys += fmt::format("<key id='{0}' for='node' attr.name='{0}'/>", name);
   auto graph = read_graphml("<graphml>" + keys + "<graph>" + body + "</graph></graphml>");
-  if (const auto* error = std::get_if<GraphmlError>(&graph)) FAIL(error->what.en);
-  return std::get<GraphmlGraph>(std::move(graph));
+  if (!graph) FAIL(graph.error().what.en);
+  return std::move(graph).value();
 }
 
 }  // namespace

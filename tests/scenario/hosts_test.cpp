@@ -13,8 +13,7 @@ namespace {
 NodeSet on_hosts(const std::string& group, std::string_view text) {
   const NodeNames names = node_names(good(R"("nodes": {"n": {"stack": ["pulse"], )" + group + "}}"));
   const auto read = parse_selection(text, names);
-  const auto* selection = std::get_if<NodeSelection>(&read);
-  return selection == nullptr ? NodeSet{kNobody} : selection->resolve(1);
+  return !read ? NodeSet{kNobody} : read->resolve(1);
 }
 
 }  // namespace

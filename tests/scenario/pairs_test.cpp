@@ -13,8 +13,7 @@ std::string hint_for(std::string_view text, PairForms forms) {
   NodeNames names;
   for (const char* name : {"a", "b", "c", "d", "e"}) names.add(name);
   const auto pairs = parse_pairs(text, names, forms);
-  const auto* error = std::get_if<TextError>(&pairs);
-  return error == nullptr ? "read" : error->hint.en;
+  return pairs ? "read" : pairs.error().hint.en;
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <string>
-#include <variant>
 #include <vector>
 
 #include "sim/net/graphml.hpp"
@@ -112,9 +111,9 @@ TEST_CASE("odd names: what is a line stays one, and a host is a word") {
 
 TEST_CASE("odd names: graphs have both nodes and their edge") {
   const GraphmlOrError graph = read_graphml(written(graphml_format()));
-  REQUIRE(std::holds_alternative<GraphmlGraph>(graph));
-  CHECK(std::get<GraphmlGraph>(graph).nodes.at(0).id == kFirst);
-  CHECK(std::get<GraphmlGraph>(graph).edges.size() == 1);
+  REQUIRE(graph.has_value());
+  CHECK(graph.value().nodes.at(0).id == kFirst);
+  CHECK(graph.value().edges.size() == 1);
   const auto dot = lines_of_export(written(dot_format()));
   REQUIRE(dot.size() == 7);
   CHECK(dot[3] == "  \"a \\\"b\\\"; \\\\N &amp;lt; <c>\";");

@@ -2,7 +2,6 @@
 
 #include <optional>
 #include <string>
-#include <variant>
 
 #include "sim/net/graphml.hpp"
 #include "tests/run/watchers.hpp"
@@ -17,10 +16,9 @@ using namespace std::chrono_literals;
 
 GraphmlGraph read(const std::string& text) {
   const GraphmlOrError graph = read_graphml(text);
-  const auto* error = std::get_if<GraphmlError>(&graph);
-  INFO(text << "\n" << (error == nullptr ? "" : error->what.en));
-  REQUIRE(error == nullptr);
-  return std::get<GraphmlGraph>(graph);
+  INFO(text << "\n" << (graph ? "" : graph.error().what.en));
+  REQUIRE(graph);
+  return graph.value();
 }
 
 }  // namespace

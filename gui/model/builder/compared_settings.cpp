@@ -29,13 +29,12 @@ std::vector<std::string> values_around(const Field& field) {
   if (!values.empty() || present.empty()) return values;
   auto read = parse_quantity(present);
   if (const auto count = parse_number<std::int64_t>(present)) read = Quantity{Unit::none, *count};
-  const auto* const quantity = std::get_if<Quantity>(&read);
-  if (quantity == nullptr || quantity->value <= 0 ||
-      quantity->value > std::numeric_limits<std::int64_t>::max() / 8)
+  if (!read || read->value <= 0 ||
+      read->value > std::numeric_limits<std::int64_t>::max() / 8)
     return {present};
   for (const std::int64_t halves : {1, 2, 4, 8})
-    if (const std::int64_t value = quantity->value * halves / 2; value > 0)
-      values.push_back(halves == 2 ? present : to_text(Quantity{quantity->unit, value}));
+    if (const std::int64_t value = read->value * halves / 2; value > 0)
+      values.push_back(halves == 2 ? present : to_text(Quantity{read->unit, value}));
   return values;
 }
 

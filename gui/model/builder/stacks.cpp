@@ -157,7 +157,7 @@ std::vector<ChoiceInfo> Parameter::alternatives(const std::string& chosen) const
   // "60s" and "1min" are one value.
   const auto normal = [](const std::string& text) {
     const auto read = parse_quantity(text);
-    return std::holds_alternative<Quantity>(read) ? to_text(std::get<Quantity>(read)) : text;
+    return read.has_value() ? to_text(read.value()) : text;
   };
   std::vector<ChoiceInfo> all;
   for (const std::string& value : info().values_to_compare())

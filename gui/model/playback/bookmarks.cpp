@@ -16,8 +16,7 @@ std::optional<SimTime> time_of(const Json& entry) {
   const Json* at = entry.find("at");
   if (at == nullptr || !at->is_string()) return {};
   const auto time = parse_quantity(at->text(), {.wanted = Unit::duration, .allow_negative = false});
-  const auto* good = std::get_if<Quantity>(&time);
-  return good != nullptr ? std::optional(SimTime{duration_of(*good)}) : std::nullopt;
+  return time ? std::optional(SimTime{duration_of(*time)}) : std::nullopt;
 }
 
 Json& list_of(Json& tree) {

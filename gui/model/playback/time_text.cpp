@@ -13,8 +13,8 @@ constexpr Text kPastEnd{"the run ends at {}", "la ejecución termina a los {}"};
 
 SimTime read_at(std::string_view text) {
   const auto time = read_time(text);
-  if (const auto* why = std::get_if<UserText>(&time)) throw BadInput("--at", *why);
-  return SimTime{std::get<Duration>(time)};
+  if (!time) throw BadInput("--at", time.error());
+  return SimTime{time.value()};
 }
 
 void check_at(SimTime at, SimTime end) {

@@ -150,8 +150,8 @@ void QuestionDialog::take() {
     };
     if (cell(0).empty() && cell(1).empty()) continue;
     const auto at = cell(2).empty() ? desk_.blueprint()->scenario.length : read_time(cell(2));
-    if (const auto* why = std::get_if<UserText>(&at)) return said_->setText(desk_.text(*why));
-    question.options.push_back({cell(0), cell(1), std::get<Duration>(at)});
+    if (!at) return said_->setText(desk_.text(at.error()));
+    question.options.push_back({cell(0), cell(1), at.value()});
   }
   const Problems problems =
       desk_.annotate([&](Json& tree) { ask_at_bookmark(tree, at_, question, desk_.language(), nth_); });

@@ -4,7 +4,6 @@
 #include <QMenu>
 #include <QStatusBar>
 
-#include <variant>
 
 #include "gui/model/edit/message_edits.hpp"
 #include "gui/model/playback/time_text.hpp"
@@ -87,9 +86,9 @@ void MainWindow::ask_delay() {
   auto* dialog = new AskDialog(this, desk_.text(kAskDelay));
   dialog->answered = [this, dialog](const QString& text) {
     const auto by = read_time(text.toStdString());
-    if (const auto* why = std::get_if<UserText>(&by)) return dialog->say(desk_.text(*why));
+    if (!by) return dialog->say(desk_.text(by.error()));
     dialog->accept();
-    do_to_message(MessageDeed::delay, std::get<Duration>(by));
+    do_to_message(MessageDeed::delay, by.value());
   };
   dialog->open();
 }

@@ -9,7 +9,6 @@
 #include <QStatusBar>
 #include <QTimer>
 
-#include <variant>
 
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/edit/setup.hpp"
@@ -120,8 +119,8 @@ void MainWindow::ask_time() {
   auto* dialog = new AskDialog(this, desk_.text(kAskTime));
   dialog->answered = [this, dialog](const QString& text) {
     const auto time = read_time(text.toStdString());
-    if (const auto* why = std::get_if<UserText>(&time)) return dialog->say(desk_.text(*why));
-    const SimTime to{std::get<Duration>(time)}, end = desk_.blueprint()->end();
+    if (!time) return dialog->say(desk_.text(time.error()));
+    const SimTime to{time.value()}, end = desk_.blueprint()->end();
     dialog->accept();
     desk_.seek(to);
     if (to > end)

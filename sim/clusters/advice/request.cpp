@@ -113,8 +113,8 @@ class FieldReader {
   Duration time(Duration least, Duration most, const Text& range) const {
     const auto read =
         parse_quantity(parse_number<unsigned>(text_) ? text_ + "s" : text_, {Unit::duration, false});
-    if (const auto* error = std::get_if<QuantityError>(&read)) refuse(describe(*error));
-    const Duration given = duration_of(std::get<Quantity>(read));
+    if (!read) refuse(describe(read.error()));
+    const Duration given = duration_of(read.value());
     if (given < least || given > most) refuse(say(range));
     return std::chrono::ceil<std::chrono::milliseconds>(given);
   }

@@ -67,10 +67,9 @@ std::string spelled(const DatabaseKey& key, const Values& values) {
   std::string value(own == values.end() ? key.usual() : own->second);
   const auto in_units = [&](Unit unit, std::int64_t size) {
     const auto read = parse_quantity(value, {unit, false});
-    const auto* const quantity = std::get_if<Quantity>(&read);
-    if (quantity == nullptr) return value;
+    if (!read) return value;
     return fmt::to_string(
-        (unit == Unit::duration ? duration_of(*quantity).count() : bytes_of(*quantity).count) / size);
+        (unit == Unit::duration ? duration_of(*read).count() : bytes_of(*read).count) / size);
   };
   const auto is_set = [](const std::string& word) { return word == "true" || word == "on"; };
   const bool is_on = is_set(value);

@@ -1,7 +1,6 @@
 #include "sim/hunt/edit/tree.hpp"
 
 #include <algorithm>
-#include <variant>
 
 #include "sim/base/quantity.hpp"
 #include "sim/scenario/verbs.hpp"
@@ -61,8 +60,8 @@ std::optional<Duration> time_in(const Json& object, std::string_view key) {
   const Json* value = object.find(key);
   if (value == nullptr || !value->is_string()) return {};
   const auto parsed = parse_quantity(value->text(), {.wanted = Unit::duration, .allow_negative = false});
-  if (!std::holds_alternative<Quantity>(parsed)) return {};
-  return duration_of(std::get<Quantity>(parsed));
+  if (!parsed.has_value()) return {};
+  return duration_of(parsed.value());
 }
 
 std::string text_of_time(Duration time) { return to_text(to_quantity(time)); }

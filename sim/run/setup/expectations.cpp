@@ -1,6 +1,5 @@
 // From what a scenario's author expects to what the judge watches.
 
-#include <variant>
 
 #include "sim/base/say.hpp"
 #include "sim/run/setup/blueprint.hpp"
@@ -95,11 +94,11 @@ std::shared_ptr<const Expectations> compile_expectations(const Blueprint& bluepr
   setup.measure_from = SimTime{scenario.measure_from};
   setup.end = blueprint.end();
   auto made = make_expectations(std::move(setup));
-  if (auto* expectations = std::get_if<std::shared_ptr<const Expectations>>(&made)) {
-    warn_of_too_many(scenario, **expectations, problems);
-    return *expectations;
+  if (made) {
+    warn_of_too_many(scenario, **made, problems);
+    return *made;
   }
-  for (const ExpectationError& error : std::get<std::vector<ExpectationError>>(made))
+  for (const ExpectationError& error : made.error())
     report(scenario, error, problems);
   return nullptr;
 }
@@ -113,8 +112,8 @@ void check_conditions(const Scenario& scenario, Problems& problems) {
   setup.end =
       SimTime{scenario.length > Duration{0} && !scenario.settles ? scenario.length : Duration::max() / 2};
   const auto made = make_expectations(std::move(setup));
-  if (const auto* errors = std::get_if<std::vector<ExpectationError>>(&made))
-    for (const ExpectationError& error : *errors) {
+  if (!made)
+    for (const ExpectationError& error : made.error()) {
       if (error.part == ExpectationError::Part::property || error.index >= scenario.expectations.size())
         continue;
       // The reader has reported a missing text and an unknown param.

@@ -20,8 +20,8 @@ const std::string kReliable = netsplit::tests::source_dir() + "/scenarios/fallac
 Duration time_of(const char* text) {
   const auto read = read_time(text);
   INFO(text);
-  REQUIRE(std::holds_alternative<Duration>(read));
-  return std::get<Duration>(read);
+  REQUIRE(read.has_value());
+  return read.value();
 }
 
 }  // namespace
@@ -82,9 +82,9 @@ TEST_CASE("what is no time is refused with a reason in both languages") {
         "9999999999999h", "9000000000s 9000000000s", "s", "1,000ms", "2,500 ms"}) {
     INFO(text);
     const auto read = read_time(text);
-    REQUIRE(std::holds_alternative<UserText>(read));
-    CHECK_FALSE(std::get<UserText>(read).en.empty());
-    CHECK_FALSE(std::get<UserText>(read).es.empty());
+    REQUIRE(!read.has_value());
+    CHECK_FALSE(read.error().en.empty());
+    CHECK_FALSE(read.error().es.empty());
   }
 }
 
