@@ -70,7 +70,7 @@ std::string markdown_cell(std::string_view text) {
   for (std::size_t i = 0; i < text.size(); ++i) {
     // An underscore inside a word is no markup.
     const bool edge = text[i] == '_' && !(i > 0 && is_word(i - 1) && is_word(i + 1));
-    if (edge || std::string_view("|\\<*`[]&~").find(text[i]) != std::string_view::npos) out += '\\';
+    if (edge || std::string_view("|\\<*`[]&~").contains(text[i])) out += '\\';
     out += text[i];
   }
   return one_line(out);
@@ -84,14 +84,14 @@ std::string markdown_text(std::string_view text) {
   const bool is_number = begin > 0 && out[begin - 1] != ' ' && (out[begin] == '.' || out[begin] == ')') &&
                          (begin + 1 == out.size() || out[begin + 1] == ' ');
   const bool is_first = out.find_first_not_of(' ') == begin;
-  if (is_number || (is_first && std::string_view("#+->=").find(out[begin]) != std::string_view::npos))
+  if (is_number || (is_first && std::string_view("#+->=").contains(out[begin])))
     out.insert(begin, "\\");
   return out;
 }
 
 std::string markdown_code(std::string_view code) {
   std::string ticks = "`";
-  while (code.find(ticks) != std::string_view::npos) ticks += '`';
+  while (code.contains(ticks)) ticks += '`';
   // A backtick at an end needs a space, which readers take off again.
   const std::string_view space = ticks.size() > 1 ? " " : "";
   return fmt::format("{0}{1}{2}{1}{0}", ticks, space, code);
@@ -117,7 +117,7 @@ std::string latex_escaped(std::string_view text) {
         out += i > 0 && text[i - 1] == '-' ? "{}-" : "-";
         break;
       default:
-        if (std::string_view("&%$#_{}").find(c) != std::string_view::npos) out += '\\';
+        if (std::string_view("&%$#_{}").contains(c)) out += '\\';
         out += c;
     }
   }
@@ -127,7 +127,7 @@ std::string latex_escaped(std::string_view text) {
 std::string csv_field(std::string_view text) {
   const bool is_number = parse_number<double>(text).has_value();
   const bool is_formula =
-      !text.empty() && std::string_view("=+-@\t\r").find(text[0]) != std::string_view::npos;
+      !text.empty() && std::string_view("=+-@\t\r").contains(text[0]);
   std::string out = is_formula && !is_number ? "'" : "";
   out += text;
   if (out.find_first_of(",\"\r\n") == std::string::npos) return out;

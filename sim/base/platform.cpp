@@ -42,7 +42,7 @@ std::vector<std::string>& stored_words() {
 std::filesystem::path search_executable() {
   const std::string name = invocation_name();
   std::error_code none;
-  if (name.find('/') != std::string::npos) return std::filesystem::canonical(name, none);
+  if (name.contains('/')) return std::filesystem::canonical(name, none);
   const char* const path = std::getenv("PATH");
   std::istringstream folders(path == nullptr ? "" : path);
   for (std::string folder; std::getline(folders, folder, ':');) {
@@ -232,7 +232,7 @@ bool is_network_path(const std::filesystem::path& path) {
       0x00C36400, 0x5346414F, 0x6B414653, 0x7461636F, 0x01161970, 0x65735546};
   struct statfs facts = {};
   return statfs(path.c_str(), &facts) == 0 &&
-         std::ranges::count(kShared, static_cast<std::uint32_t>(facts.f_type)) > 0;
+         std::ranges::contains(kShared, static_cast<std::uint32_t>(facts.f_type));
 }
 
 #else

@@ -49,7 +49,7 @@ std::optional<std::string> data_unit(std::string_view typed, Unit wanted) {
   const bool a_second = take_ending(typed, {"/second", "/sec", "/s", "ps"});
   if (typed.empty()) return std::nullopt;
   std::string prefix;
-  if (std::string_view("kKmMgGtT").find(typed[0]) != std::string_view::npos) {
+  if (std::string_view("kKmMgGtT").contains(typed[0])) {
     const bool kilo = typed[0] == 'k' || typed[0] == 'K';
     prefix = kilo ? "k" : std::string(1, static_cast<char>(typed[0] & ~0x20));
     typed.remove_prefix(1);

@@ -48,7 +48,7 @@ std::string choose_counted(std::string_view sentence, std::initializer_list<bool
       argument = argument * 10 + static_cast<std::size_t>(sentence[colon] - '0');
     const std::size_t close = std::min(closing_of_gap(sentence, i), sentence.size());
     const std::string_view gap = sentence.substr(i, close + 1 - i);
-    if (colon == i + 1 || sentence.substr(colon, 1) != ":" || gap.find('|') == std::string_view::npos) {
+    if (colon == i + 1 || sentence.substr(colon, 1) != ":" || !gap.contains('|')) {
       chosen += gap;
     } else {
       const bool one = argument < is_one.size() && is_one.begin()[argument];
@@ -72,10 +72,10 @@ static std::string without_plural_before_one(std::string text) {
 
 std::string detail::fill_gaps(std::string_view sentence, std::initializer_list<bool> is_one,
                               fmt::format_args arguments) {
-  std::string text = sentence.find('|') == std::string_view::npos
+  std::string text = !sentence.contains('|')
                          ? fmt::vformat(sentence, arguments)
                          : fmt::vformat(choose_counted(sentence, is_one), arguments);
-  return sentence.find("los {") == std::string_view::npos ? text : without_plural_before_one(std::move(text));
+  return !sentence.contains("los {") ? text : without_plural_before_one(std::move(text));
 }
 
 }  // namespace netsplit

@@ -49,7 +49,7 @@ bool are_thousands(std::string_view digits, char separator) {
     const std::string_view group = digits.substr(i + 1, 3);
     const bool ends = i + 4 == digits.size() || (i + 4 < digits.size() && digits[i + 4] == separator);
     if (digits[i] != separator || group.size() < 3 || !ends ||
-        group.find(separator) != std::string_view::npos)
+        group.contains(separator))
       return false;
   }
   return true;

@@ -14,7 +14,7 @@ static constexpr std::string_view kEnglishWords[] = {"a",  "A",  "i",  "I",  "an
 
 bool reads_as_word(std::string_view name, Language language) {
   const auto is_one_of = [&](const auto& words) {
-    return std::find(std::begin(words), std::end(words), name) != std::end(words);
+    return std::ranges::contains(words, name);
   };
   return language == Language::spanish ? is_one_of(kSpanishWords) : is_one_of(kEnglishWords);
 }

@@ -192,7 +192,7 @@ class Noting : AnswerParts {
       if (c.harms.empty() && !c.ends.empty() && std::ranges::any_of(table.rows, ends_well)) {
         const std::string state =
             words(kVariantNamed, plain_name(prepared_.measures[c.ends.front().measure]));
-        if (std::ranges::find(states, state) == states.end()) states.push_back(state);
+        if (!std::ranges::contains(states, state)) states.push_back(state);
         ended.push_back(title);
       } else if (!c.harms.empty()) harmed.push_back(title);
       else if (!c.ends.empty()) hopeless.push_back(title);

@@ -67,7 +67,7 @@ class AnswerParts {
   static constexpr std::size_t kMostNamed = 3;
 
   static bool contains_row(const Rows& rows, std::size_t row) {
-    return std::find(rows.begin(), rows.end(), row) != rows.end();
+    return std::ranges::contains(rows, row);
   }
   static std::string count_of(std::size_t n) { return count_text(static_cast<std::int64_t>(n)); }
   template <class... A>

@@ -89,7 +89,7 @@ bool counts_lost_writes(const Prepared& prepared) {
   for (const Configuration& c : prepared.configurations)
     for (const ExpectationEntry& e : c.expectations)
       for (const MeasureEntry& entry : prepared.measures)
-        if (entry.meaning.counts_lost_writes() && e.claim.find(entry.name) != std::string::npos &&
+        if (entry.meaning.counts_lost_writes() && e.claim.contains(entry.name) &&
             is_constraint(e, prepared.scenarios[c.scenario]))
           return true;
   return false;
@@ -100,7 +100,7 @@ std::size_t Caution::bad_ends() const {
 }
 
 bool Caution::has_harm(std::uint32_t measure) const {
-  return std::find(harms.begin(), harms.end(), measure) != harms.end();
+  return std::ranges::contains(harms, measure);
 }
 
 std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, std::size_t scenario) {

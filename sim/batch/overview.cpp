@@ -313,7 +313,7 @@ std::vector<std::uint32_t> main_harms(std::span<const Table> tables, const Rows&
     for (const std::size_t r : rows) {
       open.push_back(&table.rows[r]);
       for (const std::uint32_t m : table.rows[r].caution.harms)
-        if (!is_harm(prepared.measures[m]) && std::find(losses.begin(), losses.end(), m) == losses.end())
+        if (!is_harm(prepared.measures[m]) && !std::ranges::contains(losses, m))
           losses.push_back(m);
     }
   for (;;) {
@@ -331,7 +331,7 @@ std::vector<std::uint32_t> main_harms(std::span<const Table> tables, const Rows&
   }
   // The missing writes include the lost ones.
   const auto role_of = [&](std::uint32_t m) { return prepared.measures[m].meaning.role; };
-  if (std::ranges::count(losses, MetricRole::missing_writes, role_of) > 0)
+  if (std::ranges::contains(losses, MetricRole::missing_writes, role_of))
     std::erase_if(losses, [&](std::uint32_t m) { return role_of(m) == MetricRole::lost_writes; });
   violations.insert(violations.end(), losses.begin(), losses.end());
   return violations;
@@ -407,8 +407,8 @@ Overview overview_of(const Table& table, const Prepared& prepared, Language lang
   overview.grid.keeps_labels_apart = true;
   const std::string signs =
       std::accumulate(overview.grid.signs.begin(), overview.grid.signs.end(), std::string());
-  if (signs.find('!') != std::string::npos) overview.legend = kLegendAgainst.in(language);
-  if (signs.find('*') != std::string::npos)
+  if (signs.contains('!')) overview.legend = kLegendAgainst.in(language);
+  if (signs.contains('*'))
     overview.legend.append(overview.legend.empty() ? "" : " ").append(kLegendBest.in(language));
   if (const std::string ends = bad_ends_legend(table, prepared, language); !ends.empty() && !keeps_columns)
     overview.legend.append(" ").append(ends);

@@ -150,7 +150,7 @@ class Judging {
     });
   }
 
-  static bool is_among(const Rows& rows, std::size_t r) { return std::ranges::find(rows, r) != rows.end(); }
+  static bool is_among(const Rows& rows, std::size_t r) { return std::ranges::contains(rows, r); }
 
   /// Orders equally good rows, whatever their order in the plan: defaults first, then longer times and
   /// smaller numbers.
@@ -333,7 +333,7 @@ Failures failures_of(std::span<const Table> tables, std::size_t row) {
     all.lacks_runs = all.lacks_runs || c.runs == 0;
     all.is_historical = all.is_historical || c.contestant.is_historical;
     all.breaks_constraint =
-        all.breaks_constraint || std::ranges::count(c.met_constraints, std::optional<double>(0)) > 0;
+        all.breaks_constraint || std::ranges::contains(c.met_constraints, std::optional<double>(0));
     all.stops_after_crash =
         all.stops_after_crash || (c.contestant.is_minority_crash && c.runs > 0 && c.bad_ends() == c.runs);
     all.unmet_scenarios +=

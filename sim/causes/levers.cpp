@@ -12,7 +12,7 @@ std::vector<Lever> levers_of(const Cause& cause, const Walker& walker, const Blu
   std::vector<Lever> levers;
   const auto add = [&](const Lever& lever) {
     const bool is_complete = lever.kind > Lever::Kind::lower || !lever.setting.empty();
-    if (is_complete && levers.size() < kMostLevers && std::ranges::count(levers, lever) == 0)
+    if (is_complete && levers.size() < kMostLevers && !std::ranges::contains(levers, lever))
       levers.push_back(lever);
   };
   const auto group_of = [&](NodeId node) {

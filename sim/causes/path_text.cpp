@@ -96,7 +96,7 @@ UserText PathText::names(const NodeSet& nodes) const {
 UserText PathText::with_step(const UserText& text, FaultId fault) const {
   if (fault == kNoFault) return text;
   const UserText step = fault_in_sentence(fault, blueprint_);
-  return text.en.find(step.en) == std::string::npos ? with_remark(text, step) : text;
+  return !text.en.contains(step.en) ? with_remark(text, step) : text;
 }
 
 UserText PathText::filled(const Text& sentence, RowId row, const UserText& who) const {

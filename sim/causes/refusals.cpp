@@ -170,7 +170,7 @@ class RefusalSearch {
     for (const Refusal& one : refusals) insert(refusing, story_.marks()[one.mark].node);
     for (const Refusal& one : refusals) {
       const ToldMark& mark = story_.marks()[one.mark];
-      const bool is_vote = std::ranges::count(declared(mark), Withheld::At::any, &Withheld::at) != 0;
+      const bool is_vote = std::ranges::contains(declared(mark), Withheld::At::any, &Withheld::at);
       std::size_t all = 0, against = 0;
       for (NodeId node{0}; is_vote && node.value < blueprint_.scenario.node_count(); ++node.value) {
         if (!runs(node, protocol_of(mark.layer))) continue;

@@ -84,7 +84,7 @@ UserText under_way_text(const Absence::Share& share, const Absence& absence, con
                         const Blueprint& blueprint) {
   const SimTime noticed = absence.noticed;
   for (const RetransmissionWait& b : backoffs_seen_at(noticed, story))
-    if (b.from == absence.from && b.to == absence.to && std::ranges::count(b.ports, absence.port) != 0)
+    if (b.from == absence.from && b.to == absence.to && std::ranges::contains(b.ports, absence.port))
       return say(kBehindLostPacket, share.count);
   const UserText text = share.longest > Duration{0} ? say(kUnderWayFor, both(share.longest), share.count)
                                                     : say(kUnderWay, share.count);

@@ -234,7 +234,7 @@ NodeSet WantedStates::nodes_of_state(const std::string& name) const {
 
 bool is_outage(const MetricInfo& metric, const Blueprint& blueprint) {
   const auto is_its_client = [&](const auto& protocol) {
-    return !protocol->history.empty() && std::ranges::count(protocol->totals, metric.name, &Total::name) != 0;
+    return !protocol->history.empty() && std::ranges::contains(protocol->totals, metric.name, &Total::name);
   };
   return metric.role == MetricRole::outage || metric.role == MetricRole::write_outage ||
          (metric.unit == Unit::duration && std::ranges::any_of(blueprint.protocols, is_its_client));

@@ -126,7 +126,7 @@ std::uint32_t reason_given_since(const Story& story, const NodeSet& nodes, const
                                  const Turn& turn, SimTime until, const Blueprint& blueprint) {
   for (std::size_t i = story.marks().size(); i-- > 0 && story.marks()[i].time > turn.time;) {
     const ToldMark& mark = story.marks()[i];
-    const bool is_read = std::find(read.begin(), read.end(), mark.layer) != read.end();
+    const bool is_read = std::ranges::contains(read, mark.layer);
     if (mark.time > until || mark.ended <= until || mark.because.empty() || !is_read ||
         !contains(nodes, mark.node))
       continue;
@@ -266,7 +266,7 @@ std::uint32_t mark_of_blockage(const Simulation& simulation, const Story& story,
     const ToldMark& mark = story.marks()[i];
     if ((!mark.misses_a_set && mark.further.empty()) || mark.time > end) continue;
     const bool is_read = blueprint.protocols[mark.layer.index()].get() == home ||
-                         (std::ranges::count(layers, mark.layer) != 0 &&
+                         (std::ranges::contains(layers, mark.layer) &&
                           (contains(concerned, mark.node) || is_about(mark, concerned, blueprint)));
     if (is_read && is_linked(mark.faults))
       return i == chain.mark ? SentMessage::kNoMark : static_cast<std::uint32_t>(i);

@@ -95,7 +95,7 @@ UserText advise_colon(std::string_view claim, std::size_t begin, std::size_t nod
   }
   if (end == 0) return {};
   std::string_view fact = claim.substr(end);
-  if (fact.find('(') == std::string_view::npos) fact = fact.substr(0, fact.find(')'));
+  if (!fact.contains('(')) fact = fact.substr(0, fact.find(')'));
   fact = trimmed(fact);
   return say(sentence::claim_write, in_quotes(fmt::format("{}: {}", claim.substr(begin, end - begin),
                                                           fact.empty() ? std::string_view("up") : fact)));
@@ -107,7 +107,7 @@ UserText advise_bound(bool is_more, std::string_view number) {
     return counter.empty() ? UserText{} : say(sentence::claim_write, in_quotes(counter));
   }
   const std::string share =
-      number.find('%') == std::string_view::npos ? percentage_of(number) : std::string(number);
+      !number.contains('%') ? percentage_of(number) : std::string(number);
   return share.empty() ? UserText{} : say(is_more ? kMoreThanShare : kLessThanShare, share);
 }
 
@@ -124,7 +124,7 @@ bool nodes_and_colon(std::string_view claim, std::size_t from) {
 std::string_view unquoted(std::string_view claim, std::size_t mark) {
   constexpr std::array<std::string_view, 5> kMarks = {"\"", "'", "“", "‘", "«"};
   const ClaimToken open = next_token(claim, mark);
-  if (std::find(kMarks.begin(), kMarks.end(), open.text) == kMarks.end()) return {};
+  if (!std::ranges::contains(kMarks, open.text)) return {};
   const ClaimToken word = after(claim, open);
   return word.kind == Kind::word ? word.text : std::string_view();
 }

@@ -10,8 +10,8 @@ namespace {
 std::vector<Command> with_program_flag(std::vector<Command> all) {
   constexpr std::string_view kWithout[] = {"new", "conform", "gui", "completion"};
   for (Command& command : all)
-    if (std::ranges::count(kWithout, command.word) == 0 &&
-        std::ranges::count(command.flags, kProgramFlag.name, &Flag::name) == 0)
+    if (!std::ranges::contains(kWithout, command.word) &&
+        !std::ranges::contains(command.flags, kProgramFlag.name, &Flag::name))
       command.flags.push_back(kProgramFlag);
   return all;
 }

@@ -39,7 +39,7 @@ int act_with_programs(const Command& command, const Arguments& arguments, const 
     complain(terminal, error.says().in(terminal.language));
   }
   constexpr std::string_view kRunScenarios[] = {"run", "why", "check", "audit", "hunt", "batch", "page"};
-  if (code <= exit_code::not_as_stated && std::ranges::count(kRunScenarios, command.word) > 0)
+  if (code <= exit_code::not_as_stated && std::ranges::contains(kRunScenarios, command.word))
     for (const UserText& warning : programs::unused_programs(with_flags.programs))
       tell(programs::Remark::warning, warning);
   return code == exit_code::as_stated && *has_warned && arguments.has("--strict") ? exit_code::not_as_stated

@@ -30,7 +30,7 @@ Elders first_of(const ElderChoices& choices) {
 
 bool LiveCluster::has_role(NodeId node, std::string_view role) const {
   const auto& roles = nodes_[node.index()].roles;
-  return role.empty() || std::find(roles.begin(), roles.end(), role) != roles.end();
+  return role.empty() || std::ranges::contains(roles, role);
 }
 
 NodeSet LiveCluster::around(std::string_view role) const {

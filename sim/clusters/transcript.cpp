@@ -48,7 +48,7 @@ Transcript answers_in(std::string text) {
     const std::size_t after = end_of_object(text, at);
     // Headers may hold JSON too, and so does the answer to a wrong request.
     const bool is_answer =
-        std::string_view(text).substr(at, after - at).find("\"members\"") != std::string::npos;
+        std::string_view(text).substr(at, after - at).contains("\"members\"");
     if (is_answer) ++found.answers;
     if (is_answer || found.answers == 0) {
       begin = at;

@@ -259,7 +259,7 @@ class RaftCase final : raft::Host {
 }  // namespace
 
 void run_raft_node(const CaseJson& c) {
-  if (c.has("needs") && std::ranges::count(c.at("needs").texts(), "change-on-commit") != 0)
+  if (c.has("needs") && std::ranges::contains(c.at("needs").texts(), "change-on-commit"))
     throw NotCovered{"change-on-commit"};
   RaftCase server(c);
   for (const CaseJson& step : c.at("steps").items()) server.play(step);

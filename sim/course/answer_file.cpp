@@ -80,7 +80,7 @@ std::optional<SavedAnswer> saved_answer(const Cells& cells, const ColumnPlaces& 
   if (begins_with(verdict, answer_words::right)) given.is_right = true;
   if (begins_with(verdict, answer_words::wrong)) given.is_right = false;
   const auto has_remark = [&verdict = verdict](const Text& remark) {
-    return verdict.find(remark.en) != std::string::npos || verdict.find(remark.es) != std::string::npos;
+    return verdict.contains(remark.en) || verdict.contains(remark.es);
   };
   return SavedAnswer{who, scenario, given, has_remark(answer_words::afterwards),
                      has_remark(answer_words::earlier)};

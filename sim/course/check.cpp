@@ -146,7 +146,7 @@ void check_stop_tables(const Run& run) {
   // Without settings, the reader checks the tables.
   read_scenario(effective->tree, run.path, registry_with(run.programs), {}, found);
   for (const Problem& problem : found.sorted())
-    if (problem.pointer.starts_with("/bookmarks/") && problem.pointer.find("/tables/") != std::string::npos)
+    if (problem.pointer.starts_with("/bookmarks/") && problem.pointer.contains("/tables/"))
       refuse(run, joined(say(kBadTable), ": ", problem.message), problem.hint);
 }
 

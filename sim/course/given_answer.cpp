@@ -125,11 +125,11 @@ std::vector<std::optional<std::size_t>> find_questions(std::span<const GivenAnsw
     const GivenAnswer& given = answers[i];
     if (found[i] || !given.question_id.empty()) continue;
     found[i] = only_question(quiz, [&](const Bookmark& asked) {
-      return std::ranges::count(unchanged, &asked) == 0 && has_wording(asked, given, quiz);
+      return !std::ranges::contains(unchanged, &asked) && has_wording(asked, given, quiz);
     });
     if (found[i]) continue;
     found[i] = only_question(quiz, [&](const Bookmark& asked) {
-      return std::ranges::count(unchanged, &asked) == 0 && is_asked_at(asked, given.at) &&
+      return !std::ranges::contains(unchanged, &asked) && is_asked_at(asked, given.at) &&
              // Without a verdict to compare, a question with an id of its own counts as a new one.
              (given.is_right || asked.question->id.written.empty());
     });

@@ -26,7 +26,7 @@ namespace {
 constexpr bool names_all_extensions(std::string_view sentence) {
   return std::all_of(std::begin(kProgramLanguages), std::end(kProgramLanguages),
                      [&](const ProgramLanguage& language) {
-                       return sentence.find(language.extension) != std::string_view::npos;
+                       return sentence.contains(language.extension);
                      });
 }
 static_assert(names_all_extensions(words::no_program.en) && names_all_extensions(words::no_program.es));
@@ -234,7 +234,7 @@ std::optional<std::size_t> option_by_words(const Handout::Field& field, const Gi
     wordings.push_back({option.en, option.es});
     // Two options may have the same words.
     if (answer.option_id == fmt::to_string(wordings.size()) &&
-        std::ranges::count(wordings.back(), answer.answer.en) != 0)
+        std::ranges::contains(wordings.back(), answer.answer.en))
       return wordings.size() - 1;
   }
   return closest_option(answer.answer.en, wordings);
@@ -278,7 +278,7 @@ UserText unfinished_lessons(const Handout& handout, const Course& course, const 
   const auto has_skipped = [&](const LessonRun& part) { return lacks_answers(part, progress); };
   UserText list;
   for (const Lesson& lesson : course.lessons)
-    if (std::ranges::count(handout.lessons, lesson.id) != 0 && std::ranges::any_of(lesson.runs, has_skipped))
+    if (std::ranges::contains(handout.lessons, lesson.id) && std::ranges::any_of(lesson.runs, has_skipped))
       list = joined(list, "; ", heading_of(lesson));
   return list.empty() ? list : say(words::lessons_missing, list);
 }
@@ -287,7 +287,7 @@ std::string hand_in_table(const Handout& handout, const Course& course, const Pr
                           Language language) {
   Progress part;
   for (const Lesson& lesson : course.lessons)
-    if (std::ranges::count(handout.lessons, lesson.id) != 0)
+    if (std::ranges::contains(handout.lessons, lesson.id))
       part.answers.merge(part_of(progress, lesson).answers);
   for (const Handout::Task& task : handout.tasks)
     for (const Handout::Field& field : task.fields)

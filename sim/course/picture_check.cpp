@@ -37,12 +37,12 @@ constexpr unsigned kRawXml = pugi::parse_cdata | pugi::parse_comments | pugi::pa
 class StrictXml : public pugi::xml_tree_walker {
  public:
   explicit StrictXml(std::string_view svg)
-      : has_own_entities_(svg.find("<!ENTITY") != std::string_view::npos) {}
+      : has_own_entities_(svg.contains("<!ENTITY")) {}
 
   bool for_each(pugi::xml_node& node) override {
     offset = node.offset_debug();
     if (node.type() == pugi::node_comment) {
-      if (std::string_view(node.value()).find("--") != std::string_view::npos) defect = say(kSvgComment);
+      if (std::string_view(node.value()).contains("--")) defect = say(kSvgComment);
       return defect.empty();
     }
     if (node.type() == pugi::node_pcdata) check_text(node.value());
@@ -70,7 +70,7 @@ class StrictXml : public pugi::xml_tree_walker {
           text.substr(at, std::min(text.find_first_of("; \n", at), text.size()) + 1 - at);
       const bool is_entity =
           word.starts_with('&') && word.ends_with(';') &&
-          (has_own_entities_ || word.starts_with("&#") || std::ranges::count(kEntities, word) > 0);
+          (has_own_entities_ || word.starts_with("&#") || std::ranges::contains(kEntities, word));
       if (!is_entity) defect = say(kSvgSign, shown(word));
     }
   }
@@ -114,10 +114,10 @@ std::string completed_svg(std::string svg) {
   if (root.empty()) return svg;
   std::string added;
   if (root.attribute("xmlns").empty()) added += " xmlns=\"http://www.w3.org/2000/svg\"";
-  if (root.attribute("xmlns:xlink").empty() && svg.find("xlink:") != std::string::npos)
+  if (root.attribute("xmlns:xlink").empty() && svg.contains("xlink:"))
     added += " xmlns:xlink=\"http://www.w3.org/1999/xlink\"";
   const bool has_font =
-      std::string_view(root.attribute("style").value()).find("font-size") != std::string_view::npos;
+      std::string_view(root.attribute("style").value()).contains("font-size");
   if (root.attribute("font-size").empty() && !has_font) added += " font-size=\"16\"";
   return svg.insert(static_cast<std::size_t>(root.offset_debug()) + std::string_view("svg").size(), added);
 }

@@ -116,7 +116,7 @@ class ProgressReader {
   bool has_keys(const Json& object, std::initializer_list<std::string_view> keys) {
     if (!expect(object.is_object())) return false;
     for (const JsonMember& member : object.members())
-      expect(std::find(keys.begin(), keys.end(), member.key) != keys.end());
+      expect(std::ranges::contains(keys, member.key));
     return true;
   }
   const Json* find(const Json& object, std::string_view key, JsonKind kind) {

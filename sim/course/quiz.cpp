@@ -99,7 +99,7 @@ std::optional<std::size_t> closest_option(std::string_view text,
   for (const Folding fold : foldings) {
     std::vector<std::size_t> found;
     for (std::size_t i = 0; i < options.size(); ++i)
-      if (std::ranges::count(options[i], fold(text), fold) != 0) found.push_back(i);
+      if (std::ranges::contains(options[i], fold(text), fold)) found.push_back(i);
     if (!found.empty()) return found.size() == 1 ? std::optional(found.front()) : std::nullopt;
   }
   return {};

@@ -159,7 +159,7 @@ std::string next_gap(const Exercise& exercise) { return fmt::format("{{{}}}", ex
 
 int languages_with_next_gap(const Exercise& exercise) {
   const auto count = [&](const std::string& text) {
-    return text.find(next_gap(exercise)) == std::string::npos ? 0 : 1;
+    return !text.contains(next_gap(exercise)) ? 0 : 1;
   };
   return count(exercise.pattern.en) + count(exercise.pattern.es);
 }

@@ -37,7 +37,7 @@ constexpr std::uintmax_t kLargestPicture = 2'000'000;
 std::string_view media_type_of(std::string_view content) {
   if (content.starts_with("\x89PNG")) return "image/png";
   if (content.starts_with("\xFF\xD8\xFF")) return "image/jpeg";
-  return content.find("<svg") != std::string_view::npos ? Picture::Image::kSvg : std::string_view();
+  return content.contains("<svg") ? Picture::Image::kSvg : std::string_view();
 }
 
 Picture::Image read_image(FileReader& reader, const Spot& spot, const std::string& name) {

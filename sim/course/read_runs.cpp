@@ -45,7 +45,7 @@ LessonRun read_lesson_run(FileReader& reader, const Spot& spot, const Lesson& le
                  .after = reader.markup_at(object, "after"),
                  .title = reader.text_at(object, "title"),
                  .says = reader.text_at(object, "says")};
-  if (std::ranges::count(lesson.runs, part.id, &LessonRun::id) != 0)
+  if (std::ranges::contains(lesson.runs, part.id, &LessonRun::id))
     reader.error(spot, say(kRunIdTwice), say(kRunIdHint));
   part.run.shows_stops = !object.find("stops");
   if (const auto stops = object.find("stops"))

@@ -10,7 +10,7 @@ namespace netsplit {
 std::vector<FaultId> disturbing_steps(const Simulation& simulation, const std::vector<FaultId>& needed) {
   std::vector<FaultId> steps = faults_at_work(simulation);
   std::erase_if(steps, [&](FaultId step) {
-    return sets_the_scene(step, simulation.blueprint()) && std::ranges::count(needed, step) == 0;
+    return sets_the_scene(step, simulation.blueprint()) && !std::ranges::contains(needed, step);
   });
   return steps;
 }

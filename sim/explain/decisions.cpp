@@ -125,7 +125,7 @@ class DecisionList {
 
   void add_node(AnswerStep& step, NodeId node) const {
     if (node == kNobody || step.nodes.size() >= kMostNodesOfStep) return;
-    if (const std::string& name = blueprint_.node_name(node); std::ranges::count(step.nodes, name) == 0)
+    if (const std::string& name = blueprint_.node_name(node); !std::ranges::contains(step.nodes, name))
       step.nodes.push_back(name);
   }
 
@@ -183,7 +183,7 @@ class DecisionList {
         one.step.says =
             joined(one.step.says, "; ", silence_in_brief(*reason.absence, story_, blueprint_, false));
     for (const causes::DurationPart& wait : scope_.waits)
-      if (!wait.settings.empty() && std::ranges::count(marks, wait.mark) != 0)
+      if (!wait.settings.empty() && std::ranges::contains(marks, wait.mark))
         one.step.says =
             with_remark(one.step.says, say(kWaitOfLine, both(to_three_digits(wait.time)), wait.settings));
     return one;
@@ -296,7 +296,7 @@ class DecisionList {
     Decisions decisions;
     for (auto& [place, one] : candidates_) {
       if (&one == quoted) decisions.quoted = decisions.listed.size();
-      (std::ranges::count(ranked, &one) != 0 ? decisions.listed : decisions.rest)
+      (std::ranges::contains(ranked, &one) ? decisions.listed : decisions.rest)
           .push_back(std::move(one.step));
     }
     INVARIANT(decisions.listed.size() <= kMostAnswerSteps, "an answer lists few lines");

@@ -168,7 +168,7 @@ void DurationStudy::add_to(Explanation& answer) const {
                                           [&](const AnswerStep& step) {
                                             const auto* const line = std::get_if<MarkLine>(&step.subject);
                                             return line != nullptr &&
-                                                   std::ranges::count(line->marks, part.mark) != 0;
+                                                   std::ranges::contains(line->marks, part.mark);
                                           }));
   };
   const bool is_minor = std::ranges::all_of(divided_time()->parts, is_named);

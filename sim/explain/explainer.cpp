@@ -270,7 +270,7 @@ class Explainer::Runs {
   }
 
   VerdictsKey key_of(ExpectationIndex index) const {
-    const bool is_open = std::ranges::count(open_expectations(simulation(), story()), index.value) != 0;
+    const bool is_open = std::ranges::contains(open_expectations(simulation(), story()), index.value);
     return {is_open ? std::vector{index.value} : std::vector<std::size_t>(), most_events()};
   }
 
@@ -306,7 +306,7 @@ class Explainer::Runs {
     const auto done = std::count_if(faults.begin(), faults.end(),
                                     [&](FaultId fault) { return differences_.contains(fault); });
     if (done == std::ssize(faults)) return {};
-    const bool is_playing = other_ && std::find(faults.begin(), faults.end(), removed_) != faults.end();
+    const bool is_playing = other_ && std::ranges::contains(faults, removed_);
     return (static_cast<double>(done) + (is_playing ? other_->share() : 0)) /
            static_cast<double>(faults.size());
   }

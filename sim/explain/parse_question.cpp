@@ -72,7 +72,7 @@ std::vector<FaultId> faults_within(const std::string& bare_line, const Blueprint
     for (const std::string& text : {called.en, called.es, title.en, title.es, head(begins.en),
                                     head(begins.es), named.en + ":", named.es + ":"}) {
       const std::string name = bare(text);
-      const bool matches = by_name ? bare_line.find(name) != std::string::npos
+      const bool matches = by_name ? bare_line.contains(name)
                                    : bare_line.starts_with(name) || behind_time(bare_line).starts_with(name);
       if (name.size() < longest || !matches) continue;
       if (name.size() > longest) found.clear();
@@ -106,7 +106,7 @@ FaultId fault_named(const std::string& name, const Blueprint& blueprint) {
     for (const std::string& called : {title.en, title.es, whole.en, whole.es})
       if (bare(called) == wanted && (found.empty() || found.back() != step.id)) found.push_back(step.id);
   }
-  if (found.empty()) found = faults_within(wanted, blueprint, name.find(kScissors) != std::string::npos);
+  if (found.empty()) found = faults_within(wanted, blueprint, name.contains(kScissors));
   if (found.size() > 1) {
     std::vector<FaultId> at_that_time;
     for (const FaultId fault : found)
@@ -195,7 +195,7 @@ std::uint32_t position_of(const WindowMoment& wanted, const std::string& text, c
   std::uint32_t occurrence = 0;
   for (std::uint32_t i = 0; i < story.marks().size(); ++i) {
     const MarkRef mark{story.marks()[i].layer, story.marks()[i].index};
-    if (std::find(wanted.marks.begin(), wanted.marks.end(), mark) == wanted.marks.end()) continue;
+    if (!std::ranges::contains(wanted.marks, mark)) continue;
     if (++occurrence == wanted.occurrence) return i;
   }
   throw BadInput("why", say(kWhyTooFew, shown(text.substr(0, text.find('#'))), occurrence));
@@ -244,7 +244,7 @@ class LineSearch {
       case Match::begins:
         return wanted_.starts_with(line) ||
                (rest.starts_with(line) && begins_with_time(wanted_, time, length_));
-      case Match::contains: return wanted_.find(line) != std::string::npos;
+      case Match::contains: return wanted_.contains(line);
       case Match::beginning: break;
     }
     return (!wanted_.empty() && line.starts_with(wanted_)) || (!rest.empty() && line.starts_with(rest));
@@ -345,7 +345,7 @@ std::optional<WhyChain> step_called(const std::string& text, const Simulation& s
   const std::string wanted = on_one_line(text);
   const auto near = nearest(wanted, std::span<const std::string>(known));
   throw BadInput(
-      "why", say(wanted.find(' ') == std::string::npos ? kWhyNobody : kWhyNothing, shown(text)),
+      "why", say(!wanted.contains(' ') ? kWhyNobody : kWhyNothing, shown(text)),
       near ? say(sentence::read_did_you_mean, shown(*near, near->size())) : names_to_choose(wanted, faults));
 }
 
@@ -355,8 +355,8 @@ std::optional<std::pair<ExpectationIndex, std::size_t>> numbered_line(const std:
   const std::size_t dot = text.find('.');
   const auto line = dot == std::string::npos ? std::nullopt : parse_number<std::size_t>(text.substr(dot + 1));
   if (!line || !parse_number<std::size_t>(text.substr(0, dot)) ||
-      std::ranges::count(blueprint.scenario.timeline, text, &Step::name) != 0 ||
-      std::ranges::count(blueprint.scenario.expectations, text, &ExpectationSpec::name) != 0)
+      std::ranges::contains(blueprint.scenario.timeline, text, &Step::name) ||
+      std::ranges::contains(blueprint.scenario.expectations, text, &ExpectationSpec::name))
     return {};
   return std::pair(ExpectationIndex{expectation_number(text.substr(0, dot), blueprint) - 1}, *line);
 }
@@ -369,7 +369,7 @@ std::optional<WhySubject> stated_subject(const std::string& text, const Blueprin
   if (const FaultId fault = fault_named(text, blueprint); fault != kNoFault) return fault;
   const auto number = expectation_called(text, blueprint);
   // What happened is told in sentences: a word that was mistyped need not wait for the run.
-  if (!number && on_one_line(text).find(' ') == std::string::npos && !mark_called(text, blueprint))
+  if (!number && !on_one_line(text).contains(' ') && !mark_called(text, blueprint))
     refuse(text, blueprint);
   if (number) return ExpectationIndex{*number - 1};
   return {};

@@ -169,7 +169,7 @@ std::vector<std::string> harms_of(const Simulation& simulation) {
 UserText harms_beyond(const Simulation& simulation, const std::vector<std::string>& known) {
   RunEnding ending = ending_of(simulation);
   const auto is_known = [&](const RunEnding::Amount& amount) {
-    return std::ranges::count(known, ending.entry(amount).name) != 0;
+    return std::ranges::contains(known, ending.entry(amount).name);
   };
   std::erase_if(ending.bad_states, is_known);
   UserText text;

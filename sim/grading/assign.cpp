@@ -127,7 +127,7 @@ std::vector<std::optional<std::size_t>> find_students(const Key& key, const std:
     }
   for (std::size_t i = 0; i < listed.size(); ++i)
     for (const std::size_t namesake : roster.with_name(listed[i], course::Likeness::strict))
-      if (!found[i] && std::ranges::count(found, std::optional(namesake)) == 0) found[i] = namesake;
+      if (!found[i] && !std::ranges::contains(found, std::optional(namesake))) found[i] = namesake;
   return found;
 }
 

@@ -188,7 +188,7 @@ class ListReader {
     for (std::size_t column = 0; column < row.size(); ++column) {
       if (is_filled(column))
         listed.text += (listed.text.empty() ? "" : ", ") + course::tidy_spaces(row[column]);
-      if (std::ranges::count(names, column) == 0) listed.others.push_back(course::tidy_spaces(row[column]));
+      if (!std::ranges::contains(names, column)) listed.others.push_back(course::tidy_spaces(row[column]));
     }
     return listed;
   }
@@ -224,7 +224,7 @@ class ListReader {
     };
     for (std::size_t column = 0; column < table_.rows()[0].size(); ++column)
       if (const std::set<std::string> values = values_in(column);
-          std::ranges::count(own, column) == 0 && column != status_column() && values.size() > 1 &&
+          !std::ranges::contains(own, column) && column != status_column() && values.size() > 1 &&
           values.size() + 1 >= rows.size() && std::ranges::all_of(values, is_other_name))
         tell(say(kOtherNames, column + 1, shown(*values.begin())));
   }
@@ -267,7 +267,7 @@ class ListReader {
     if (2 * std::ranges::count_if(rows, is_no_name) > std::ssize(rows))
       table_.ask_for_column(say(kFewNames, shown(titles[own])));
     const auto is_one_word = [](const ListedRow& row) {
-      return row.person.name.find(' ') == std::string::npos;
+      return !row.person.name.contains(' ');
     };
     if (own != table_.identifier_column() && 2 * std::ranges::count_if(rows, is_one_word) <= std::ssize(rows))
       return;

@@ -48,7 +48,7 @@ ColumnKind kind_of_column(const std::string& title) {
     return ColumnKind::identifier;
   const auto take = [&](std::string_view list) {
     return std::erase_if(words, [&](const std::string& word) {
-             return list.find(" " + word + " ") != std::string_view::npos;
+             return list.contains(" " + word + " ");
            }) != 0;
   };
   // "Apellido1", "2º apellido"
@@ -229,7 +229,7 @@ void ClassTable::ask_for_column(const UserText& cause) const {
 
 std::optional<std::size_t> ClassTable::column(std::initializer_list<std::string_view> titles) const {
   for (std::size_t i = 0; !rows_.empty() && i < rows_[0].size(); ++i)
-    if (std::ranges::count(titles, course::plain_name(rows_[0][i])) != 0) return i;
+    if (std::ranges::contains(titles, course::plain_name(rows_[0][i]))) return i;
   return {};
 }
 

@@ -46,7 +46,7 @@ std::map<std::uint64_t, std::vector<HandedFile>> files_by_shape(
       const auto shape = is_program(file) ? shape_of(file) : std::nullopt;
       if (!shape) continue;
       std::vector<HandedFile>& equal = all[*shape];
-      const HandedFile handed{owner, file.path, std::ranges::count(unused[owner], file.path) == 0};
+      const HandedFile handed{owner, file.path, !std::ranges::contains(unused[owner], file.path)};
       if (equal.empty() || equal.back().owner != owner) equal.push_back(handed);
       else if (!equal.back().is_used) equal.back() = handed;
     }

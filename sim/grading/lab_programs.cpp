@@ -57,7 +57,7 @@ std::string extension_of(const std::string& path) { return std::filesystem::path
 bool is_in_labs_folder(const std::string& path, const labs::Lab& lab) {
   std::string folders = "-" + lower_case(std::filesystem::path(path).parent_path().string()) + "-";
   std::ranges::replace_if(folders, [](char c) { return !is_letter(c) && !is_digit(c); }, '-');
-  return folders.find("-" + lab.name + "-") != std::string::npos;
+  return folders.contains("-" + lab.name + "-");
 }
 
 /// How clearly a path names the lab: by a folder, and then by the skeleton's name.
@@ -87,7 +87,7 @@ void rank_candidates(std::vector<const SourceFile*>& files, const labs::Lab& lab
   const std::vector<std::string> protocols = lab.protocols();
   const auto rank = [&](const SourceFile* file) {
     const auto is_mentioned = [&](const std::string& name) {
-      return file->text.find(name) != std::string::npos;
+      return file->text.contains(name);
     };
     return std::tuple(naming_of(file->path, lab), std::ranges::any_of(protocols, is_mentioned),
                       -depth_of(file->path), file->text.size(), std::string_view(file->path));
@@ -111,7 +111,7 @@ StartedFiles start_files(const std::vector<const SourceFile*>& files, const labs
           joined(started.declarations, ", ", say(kFileDeclares, shown(file->path, kShownPath), program.name));
       if (lab.has_below(program.name)) started.below.push_back(file->path);
       // A strategy is a parameter, so no stack names it.
-      else if (program.strategy || std::ranges::count(protocols, program.name) != 0)
+      else if (program.strategy || std::ranges::contains(protocols, program.name))
         started.main.push_back(file->path);
       else started.foreign.push_back(file->path);
     } catch (const BadInput& error) {

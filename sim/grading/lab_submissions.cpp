@@ -87,7 +87,7 @@ void unwrap(std::vector<FoundFile>& files, const fs::path& zip) {
 
 bool is_archive(const std::string& name) {
   constexpr std::string_view kExtensions[] = {".zip", ".rar", ".7z", ".tar", ".gz", ".tgz", ".xz"};
-  return std::ranges::count(kExtensions, lower_case(fs::path(name).extension().string())) != 0;
+  return std::ranges::contains(kExtensions, lower_case(fs::path(name).extension().string()));
 }
 
 /// Windows leaves these in folders.

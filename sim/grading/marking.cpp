@@ -184,11 +184,11 @@ void add_item(Marks& marks, const Marks::Item& item, const Submissions& submissi
 }  // namespace
 
 bool Marks::Student::has_total() const {
-  return std::ranges::count(marks, Mark::State::unmarked, &Mark::state) == 0;
+  return !std::ranges::contains(marks, Mark::State::unmarked, &Mark::state);
 }
 
 bool Marks::Student::has_grade() const {
-  return has_total() && std::ranges::count(marks, Mark::State::marked, &Mark::state) != 0;
+  return has_total() && std::ranges::contains(marks, Mark::State::marked, &Mark::state);
 }
 
 double Marks::most_points() const {

@@ -17,7 +17,7 @@ constexpr std::size_t kShortestHash = 32;
 bool looks_like_identifier(const std::string& cell) {
   constexpr std::size_t kShortestNumber = 3;
   const bool has_letter = std::ranges::any_of(cell, is_letter);
-  return cell.find(' ') == std::string::npos &&
+  return !cell.contains(' ') &&
          (has_letter ? cell.size() > 1
                      : cell.size() >= kShortestNumber && std::ranges::all_of(cell, is_digit));
 }
@@ -69,7 +69,7 @@ bool is_sentence(const std::string& name) {
   return !is_small(name[0]) && is_small(name[name.rfind(' ') + 1]);
 }
 
-bool lacks_comma(const std::string& name) { return name.find(',') == std::string::npos; }
+bool lacks_comma(const std::string& name) { return !name.contains(','); }
 bool has_long_number(const std::string& name) { return std::ranges::count_if(name, is_digit) > 2; }
 
 /// Finds the names whose form is rare in this list, and that stand where headings and sums do.
@@ -108,7 +108,7 @@ bool looks_like_name(const std::string& text) {
   constexpr std::size_t kMostWords = 12, kMostBytes = 500;
   if (text.size() > kMostBytes) return false;
   const std::vector<std::string> words = course::name_words(text);
-  const bool is_joined = text.find('_') != std::string::npos && text.find(' ') != std::string::npos;
+  const bool is_joined = text.contains('_') && text.contains(' ');
   return text.find_first_of(";@:|{[\\") == std::string::npos && !is_joined &&
          std::ranges::count(text, ',') <= 2 && std::ranges::count_if(text, is_digit) <= 4 &&
          words.size() <= kMostWords && !words.empty() && !is_digit(words[0][0]);

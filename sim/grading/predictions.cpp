@@ -14,12 +14,12 @@ using QuestionInRun = std::pair<std::string, std::optional<std::uint64_t>>;
 
 PredictionCounter::PredictionCounter(const Key& key, const course::Course& course) {
   const auto is_assigned = [&](const std::string& id) {
-    return std::ranges::count(key.lessons, id, &Key::Lesson::id) != 0;
+    return std::ranges::contains(key.lessons, id, &Key::Lesson::id);
   };
   for (const Key::Lesson& lesson : key.lessons) {
     add_lesson(lesson_of(lesson, course));
     for (const std::string& question : lesson.questions)
-      if (std::ranges::count(shared_[question], lesson.id, &Asked::lesson) == 0)
+      if (!std::ranges::contains(shared_[question], lesson.id, &Asked::lesson))
         shared_[question].push_back({lesson.id});
   }
   for (const course::Lesson& lesson : course.lessons)
@@ -49,7 +49,7 @@ course::Answers PredictionCounter::answers_for(const std::string& lesson,
   std::vector<const Asked*> taken;
   const auto give = [&](const course::SavedAnswer& row, const auto& fits) {
     for (const Asked& place : shared_.at(row.given.question_id)) {
-      if (!fits(place) || std::ranges::count(taken, &place) != 0) continue;
+      if (!fits(place) || std::ranges::contains(taken, &place)) continue;
       taken.push_back(&place);
       if (place.lesson == lesson) own.push_back(row.given);
       return;

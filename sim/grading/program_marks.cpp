@@ -47,7 +47,7 @@ Json judge_program(const course::Exercise& exercise, const std::string& command)
                               ? both(fmt::format("«{}»", spec.name.empty() ? spec.claim.text : spec.name))
                               : spec.says;
     const bool is_needed =
-        std::ranges::count(std::get<course::Programming>(exercise.kind).needs, spec.name) != 0;
+        std::ranges::contains(std::get<course::Programming>(exercise.kind).needs, spec.name);
     const UserText failed = say(kSeedsFailed, failures[e], kHiddenSeeds);
     all += spec.points;
     earned += failures[e] == 0 ? spec.points : 0;

@@ -89,7 +89,7 @@ Sandbox::Sandbox(const std::vector<SourceFile>& files, const ProgramRules& rules
   if (mkdtemp(folder_.data()) == nullptr) throw BadInput(printable(folder_), say(kNoScratchFolder));
   for (const SourceFile& file : files) {
     const fs::path inner(file.path), path = fs::path(folder_) / "program" / inner;
-    INVARIANT(inner.is_relative() && std::count(inner.begin(), inner.end(), "..") == 0,
+    INVARIANT(inner.is_relative() && !std::ranges::contains(inner, ".."),
               "a student's file stays inside the folder");
     // write_file() reports a folder that could not be made.
     std::error_code ignored;

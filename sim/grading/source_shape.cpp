@@ -71,7 +71,7 @@ std::vector<std::string_view> tokens_of(const SourceFile& file) {
 std::string_view without_name(std::string_view token) {
   if (token[0] == '"' || token[0] == '\'') return "\"";
   const bool is_name = is_in_word(token[0]) && !is_digit(token[0]) &&
-                       kFixedWords.find(" " + std::string(token) + " ") == std::string_view::npos;
+                       !kFixedWords.contains(" " + std::string(token) + " ");
   return is_name ? "_" : token;
 }
 

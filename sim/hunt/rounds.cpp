@@ -51,7 +51,7 @@ Duration longest_usual_delay(const StormSetting& setting) {
 
 bool is_independent(const Step& step, const Blueprint& blueprint) {
   const auto depends_on_it = [&](const Step& other) {
-    return std::ranges::count(other.unless, step.id) != 0;
+    return std::ranges::contains(other.unless, step.id);
   };
   return step.moment.kind == Moment::Kind::at && step.unless.empty() &&
          !blueprint.waiting_for.contains(step.id) &&
@@ -298,7 +298,7 @@ void Rounds::apply(Steps steps, Duration length, Json& tree) const {
   if (timeline_of(tree) == nullptr) tree.add("timeline", Json::array());
   std::vector<Json>& timeline = timeline_of(tree)->items();
   std::erase_if(timeline, [&](const Json& step) {
-    return time_in(step, "at") > length || std::ranges::count(commands_, step, &Command::written) != 0;
+    return time_in(step, "at") > length || std::ranges::contains(commands_, step, &Command::written);
   });
   std::ranges::stable_sort(steps, {}, &TimedStep::at);
   for (TimedStep& timed : steps) {

@@ -92,7 +92,7 @@ Storm::Storm(const Quarry& quarry, const Trials& trials, const StormOptions& opt
   const StormSetting setting = storm_setting(quarry, trials, options);
   rounds_ = std::make_shared<const Rounds>(quarry, setting, options);
   turns_ = usual_turns(*rounds_, setting);
-  const auto is_wanted = [&](StormKind kind) { return std::ranges::count(options.kinds, kind) != 0; };
+  const auto is_wanted = [&](StormKind kind) { return std::ranges::contains(options.kinds, kind); };
   if (!options.kinds.empty()) std::erase_if(turns_, [&](StormKind kind) { return !is_wanted(kind); });
   if (const UserText obstacle = rounds_->obstacle(); !obstacle.empty()) {
     if (is_wanted(StormKind::quick_rounds) || is_wanted(StormKind::slow_rounds))

@@ -207,7 +207,7 @@ std::vector<std::string> Lab::checks() const {
   std::vector<std::string> all;
   for (const Stage& stage : stages)
     for (const Stage* const part : stage.parts())
-      if (!part->check.empty() && std::ranges::count(all, part->check) == 0) all.push_back(part->check);
+      if (!part->check.empty() && !std::ranges::contains(all, part->check)) all.push_back(part->check);
   return all;
 }
 
@@ -226,11 +226,11 @@ std::vector<std::string> Lab::protocols() const {
 }
 
 bool Lab::has_below(std::string_view protocol) const {
-  return !protocol.empty() && std::ranges::count(stages, protocol, &Stage::below) > 0;
+  return !protocol.empty() && std::ranges::contains(stages, protocol, &Stage::below);
 }
 
 std::string shipped_lab(std::string_view name) {
-  return std::ranges::count(kShippedLabs, name) == 0
+  return !std::ranges::contains(kShippedLabs, name)
              ? ""
              : fmt::format("{}/labs/{}/lab.json", programs::programs_folder(), name);
 }

@@ -34,7 +34,7 @@ NamedOperations::NamedOperations(std::vector<ClientOperation> operations,
 }
 
 bool NamedOperations::names(std::uint64_t operation) const {
-  return std::ranges::count(operations_, operation, &ClientOperation::number) != 0;
+  return std::ranges::contains(operations_, operation, &ClientOperation::number);
 }
 
 std::vector<UserText> NamedOperations::sentences() const {
@@ -85,7 +85,7 @@ ListedEvent NamedOperations::without_others(ListedEvent event, Language language
 
 bool NamedOperations::changes_key(const ListedEvent& event) const {
   return std::ranges::any_of(operations_, [&](const ClientOperation& one) {
-    return std::ranges::count(event.changed_keys, fmt::to_string(one.key)) != 0;
+    return std::ranges::contains(event.changed_keys, fmt::to_string(one.key));
   });
 }
 

@@ -78,7 +78,7 @@ constexpr GraphmlKeyWord kKeyWords[] = {{"delay", Unit::duration, &GraphmlEdge::
 
 template <class Words>
 bool has(const Words& words, std::string_view word) {
-  return std::find(std::begin(words), std::end(words), word) != std::end(words);
+  return std::ranges::contains(words, word);
 }
 
 std::optional<double> factor_of_speed(std::string_view word) {

@@ -15,9 +15,9 @@ constexpr Lettering kPillLetters{.size = 14, .is_bold = true, .align = Align::ce
 double advance_of(char letter) {
   const auto byte = static_cast<unsigned char>(letter);
   if (byte >= 0x80) return byte >= 0xe0 ? 0.95 : byte >= 0xc0 ? 0.58 : 0;
-  if (std::string_view(" .,:;'!|ijlI").find(letter) != std::string_view::npos) return 0.28;
-  if (std::string_view("frt()/-").find(letter) != std::string_view::npos) return 0.39;
-  if (std::string_view("mwMW%").find(letter) != std::string_view::npos) return 0.89;
+  if (std::string_view(" .,:;'!|ijlI").contains(letter)) return 0.28;
+  if (std::string_view("frt()/-").contains(letter)) return 0.39;
+  if (std::string_view("mwMW%").contains(letter)) return 0.89;
   return letter >= 'a' ? 0.59 : letter >= 'A' ? 0.7 : 0.63;
 }
 

@@ -77,7 +77,7 @@ void EffectReader::send(const Line& effect) {
   if (declared.check_sees_messages) sent.push_back(Line::array({effect[1], effect[2], effect[3]}));
   if (declared.service != nullptr &&
       (!(to == self || contains(node.mirror.others, to)) ||
-       std::ranges::count(declared.messages, effect[2].get<std::string>()) == 0))
+       !std::ranges::contains(declared.messages, effect[2].get<std::string>())))
     return reply(to, effect);
   const Lane lane = declared.has_ordered_channels ? Lane("program") : Lane{};
   const std::string body = effect[3].dump();

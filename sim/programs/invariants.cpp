@@ -53,7 +53,7 @@ void add_invariant(const std::string& name, const Line& invariant, const Declare
                    ProtocolInfo& info) {
   constexpr std::string_view kKeys[] = {"says", "never", "both", "same", "different"};
   for (const auto& member : invariant.items())
-    if (std::ranges::count(kKeys, member.key()) == 0) reject(kInvariantKey, name, shown(member.key()));
+    if (!std::ranges::contains(kKeys, member.key())) reject(kInvariantKey, name, shown(member.key()));
   const auto fields_at = [&](const char* key) {
     std::vector<std::size_t> positions;
     for (const Line& written : part_of(invariant, key)) {

@@ -62,7 +62,7 @@ LoadedProgram declare_program(const std::string& command, const std::shared_ptr<
   LoadedProgram loaded{checked_name(program->declaration().at("name")), command, program->files(),
                        program->hash(), [program] { return program->is_used(); }};
   if (program->declaration().value("kind", "protocol") == "strategy") {
-    if (std::ranges::count(AnyStrategy::alternatives(), loaded.name, &AnyStrategy::name) > 0)
+    if (std::ranges::contains(AnyStrategy::alternatives(), loaded.name, &AnyStrategy::name))
       reject(kShippedStrategy, shown(loaded.name));
     loaded.strategy = std::make_shared<const AnyStrategy>(declared_strategy(program));
     return loaded;
@@ -140,7 +140,7 @@ const ProgramLanguage* language_of(std::string_view extension) {
 std::string command_for(const std::string& path) {
   for (const ProgramLanguage& language : kProgramLanguages)
     if (path.ends_with(language.extension)) return std::string(language.interpreter) + " " + shell_file(path);
-  return shell_word(path.find('/') == std::string::npos ? "./" + path : path);
+  return shell_word(!path.contains('/') ? "./" + path : path);
 }
 
 }  // namespace netsplit::programs

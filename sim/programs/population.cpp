@@ -107,7 +107,7 @@ class ProgramPopulation final : public Population {
   static void refuse_shipped_users(const Frame& frame) {
     const Stacks& stacks = *frame.stacks;
     for (LayerId layer{0}; layer.index() < stacks.size(); ++layer.value)
-      if (std::ranges::count(stacks.wiring(layer).uses, frame.layer, &Route::layer) > 0 &&
+      if (std::ranges::contains(stacks.wiring(layer).uses, frame.layer, &Route::layer) &&
           at(stacks, layer) == nullptr)
         reject(kShippedAbove, shown(stacks.wiring(layer).name));
   }
@@ -179,7 +179,7 @@ class ProgramPopulation final : public Population {
     const std::vector<std::string>& own = declared_->messages;
     if (call.index < own.size()) return keys(own[call.index], *static_cast<const std::string*>(call.body));
     const ClientService::Request& request = declared_->service->requests[call.index - own.size()];
-    if (std::ranges::count(own, request.name) > 0) return keys(request.name, request.body(call.body).dump());
+    if (std::ranges::contains(own, request.name)) return keys(request.name, request.body(call.body).dump());
     const auto lock = lock_programs();
     declared_->program->warn(kUnserved, {std::string(request.name), std::string(request.name)});
     return {};

@@ -105,7 +105,7 @@ std::uint64_t hash_of_program(Line declaration, const std::string& command, std:
     std::error_code error;
     const std::string path = fs::canonical(word, error).string();
     if (!fs::is_regular_file(path, error)) hash.add(word);
-    else if (std::ranges::count(files, path) == 0) files.push_back(path);
+    else if (!std::ranges::contains(files, path)) files.push_back(path);
   }
   for (const std::string& path : files) {
     std::ifstream file(path, std::ios::binary);

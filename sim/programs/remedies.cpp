@@ -28,7 +28,7 @@ constexpr Text kBadSettings{
 std::string remedy_value(const FieldInfo& field, const Line& value) {
   std::string text = value.is_string() ? value.get<std::string>() : value.dump();
   if (field.type == FieldType::flag && value.is_boolean()) return text;
-  if (field.is_text && value.is_string() && !text.empty() && text.find(',') == std::string::npos) return text;
+  if (field.is_text && value.is_string() && !text.empty() && !text.contains(',')) return text;
   const auto number =
       field.is_text || field.type == FieldType::flag ? std::nullopt : number_from(field.type, value);
   if (!number || *number < field.least.value_or(*number) || *number > field.most.value_or(*number))
@@ -70,7 +70,7 @@ std::string read_settings(const std::string& name, const Line& mark, const Schem
   auto names = settings.get<std::string>();
   if (names.empty()) return names;
   for (const std::string_view one : split_at_commas(names))
-    if (std::ranges::count(params.fields, one, &FieldInfo::name) == 0)
+    if (!std::ranges::contains(params.fields, one, &FieldInfo::name))
       reject(kBadSettings, name, "\"" + excerpt(one) + "\"");
   return names;
 }

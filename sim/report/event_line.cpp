@@ -37,7 +37,7 @@ bool has_count(const MarkInfo& info) {
   return std::any_of(info.fields.begin(), info.fields.end(), [&](const FieldInfo& f) {
     const std::string gap = "{" + std::string(f.name);
     const std::size_t told = says.find(gap + "}");
-    if (told == std::string_view::npos || says.find(gap + ":") == std::string_view::npos) return false;
+    if (told == std::string_view::npos || !says.contains(gap + ":")) return false;
     const std::string_view before = says.substr(0, told);
     return std::count(before.begin(), before.end(), '{') == std::count(before.begin(), before.end(), '}');
   });

@@ -42,7 +42,7 @@ class AnswerReader {
     if (!is_negative) take("+");
     if (units_.contains("$") && take("$")) skip_spaces();
     const auto size =
-        is_time() && rest_.find(':') != std::string_view::npos ? minutes_and_seconds() : pieces();
+        is_time() && rest_.contains(':') ? minutes_and_seconds() : pieces();
     if (!size || !std::isfinite(*size) || *size >= kLargestAnswer) return {};
     return std::llround(is_negative ? -*size : *size);
   }

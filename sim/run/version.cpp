@@ -4,7 +4,7 @@
 
 namespace netsplit {
 
-bool is_modified(std::string_view commit) { return commit.find("-modified") != std::string_view::npos; }
+bool is_modified(std::string_view commit) { return commit.contains("-modified"); }
 
 std::string build_name(std::string_view version, std::string_view commit) {
   return commit.empty() ? std::string(version) : fmt::format("{} ({})", version, commit);

@@ -14,7 +14,7 @@ namespace {
 
 template <std::size_t kCount>
 bool is_one_of(std::string_view key, const std::string_view (&keys)[kCount]) {
-  return std::find(std::begin(keys), std::end(keys), key) != std::end(keys);
+  return std::ranges::contains(keys, key);
 }
 
 /// Each object of a list without some of its members.

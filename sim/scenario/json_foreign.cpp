@@ -113,7 +113,7 @@ bool is_edn(std::string_view text) {
 
 /// Whether the text has one of the signs, and is neither a scenario nor a list of members.
 bool has_sign(std::string_view text, std::initializer_list<std::string_view> signs) {
-  const auto has = [&](std::string_view sign) { return text.find(sign) != std::string_view::npos; };
+  const auto has = [&](std::string_view sign) { return text.contains(sign); };
   return !(has("\"nodes\"") && has("\"stack\"")) && !has("\"selfNode\"") &&
          std::any_of(signs.begin(), signs.end(), has);
 }
@@ -145,7 +145,7 @@ std::optional<Complaint> explain_foreign_file(std::string_view text) {
   if (is_edn(text)) return Complaint{{}, say(kEdn), say(kEdnHint)};
   if (begins(text, "{\"t\":")) return Complaint{{}, say(kTraceFile), say(kTraceFileHint)};
   if (text[0] == '{' || text[0] == '[') return std::nullopt;
-  if (text.find("--legend)") != std::string_view::npos)
+  if (text.contains("--legend)"))
     return Complaint{{}, say(kTextReport), say(kTextReportHint)};
   if (const std::size_t at = text.find("curl: ("); at != std::string_view::npos) {
     std::string_view rest = text.substr(at);
@@ -153,7 +153,7 @@ std::optional<Complaint> explain_foreign_file(std::string_view text) {
   }
   if (begins(text, "HTTP/")) return Complaint{{}, say(kHttpHead), say(kHttpHint)};
   if (text[0] == '<') {
-    const bool network = text.find("<graphml") != std::string_view::npos;
+    const bool network = text.contains("<graphml");
     return network ? Complaint{{}, say(kGraphml), say(kGraphmlHint)}
                    : Complaint{{}, say(kXml), say(kJsonWanted)};
   }

@@ -78,7 +78,7 @@ std::string in_plain_letters(std::string_view utf8) {
     utf8.remove_prefix(character.size());
     const auto* const known =
         std::find_if(std::begin(kPlainLetters), std::end(kPlainLetters), [&](const PlainLetter& letter) {
-          return character.size() > 1 && letter.letters.find(character) != std::string_view::npos;
+          return character.size() > 1 && letter.letters.contains(character);
         });
     if (known != std::end(kPlainLetters)) plain += known->plain;
     else plain += lower_case(character);

@@ -61,7 +61,7 @@ std::optional<StateField> find_state(const Group& group, std::string_view state)
     if (group.stack[height].protocol == nullptr) continue;
     for (const ObservationInfo& field : group.stack[height].protocol->observations)
       if ((field.type == ValueType::flag && field.name == state) ||
-          std::ranges::count(field.words, state) != 0)
+          std::ranges::contains(field.words, state))
         return StateField{height, &field};
   }
   return {};

@@ -29,7 +29,7 @@ void add_missing_defaults(Reading& reading, const std::vector<ProgramDefault>& d
   for (const ProgramDefault& one : defaults)
     for (std::size_t position = 0; position < fields.size(); ++position) {
       if (one.parameter != prefix + fields[position].name ||
-          std::ranges::count(values, position, &FieldValues::value_type::first) > 0)
+          std::ranges::contains(values, position, &FieldValues::value_type::first))
         continue;
       const Json written = value_of_setting(one.value);
       if (auto value = reading.read_field(Spot(written), fields[position]))

@@ -17,7 +17,7 @@ void check_constraints(Reading& reading, const Spot& spot) {
   for (std::size_t i = 0; i < spot->items().size(); ++i) {
     const Spot item(spot, i);
     // A setting may have replaced the expectations, so this is no error.
-    if (const auto name = reading.read_text(item); name && std::ranges::count(known, *name) == 0)
+    if (const auto name = reading.read_text(item); name && !std::ranges::contains(known, *name))
       reading.warning(item, say(kNoSuchExpectation, shown(*name)));
   }
 }

@@ -111,7 +111,7 @@ std::shared_ptr<const ProtocolInfo> meant_protocol(Reading& reading, const Writt
   auto near = nearest(layer.name, known);
   // "lock-client" is no misspelling of "bank-client".
   if (const std::size_t hyphen = layer.name.find('-');
-      near && hyphen != std::string::npos && near->find('-') != std::string::npos &&
+      near && hyphen != std::string::npos && near->contains('-') &&
       !nearest(layer.name.substr(0, hyphen), std::vector{near->substr(0, near->find('-'))}))
     near.reset();
   // A typing mistake is not worth the build of the full program.
@@ -153,7 +153,7 @@ StackEntry read_entry(Reading& reading, const Spot& spot, const Group& group) {
   if (entry.protocol == nullptr) {
     const auto meant = meant_protocol(reading, *layer);
     // Two synonyms, such as "erlang" and "global", do not make two layers.
-    if (meant == nullptr || std::ranges::count(group.stack, meant, &StackEntry::protocol) > 0) return entry;
+    if (meant == nullptr || std::ranges::contains(group.stack, meant, &StackEntry::protocol)) return entry;
     entry.protocol = meant;
   }
   entry.name = entry.protocol->name;

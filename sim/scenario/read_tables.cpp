@@ -107,7 +107,7 @@ class TablesReader {
     bool all = true;
     for (std::size_t i = 0; i < columns->items().size(); ++i) {
       const Spot column(columns, i);
-      if (std::find(known.begin(), known.end(), column->text()) != known.end()) continue;
+      if (std::ranges::contains(known, column->text())) continue;
       reading_.unknown(column, kNoSuchColumn, column->text(), known);
       all = false;
     }

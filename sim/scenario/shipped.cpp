@@ -58,7 +58,7 @@ std::vector<std::string> names_ending_in(const std::string& typed, const std::ve
 /// The scenario that was probably meant: by its whole name, or by the last part of it.
 std::optional<std::string> nearest_scenario(const std::string& typed, const std::vector<std::string>& known) {
   const std::span<const std::string> names(known);
-  const bool is_short = typed.find('/') == std::string::npos;
+  const bool is_short = !typed.contains('/');
   if (auto near = is_short ? std::nullopt : nearest(typed, names)) return near;
   std::vector<std::string> parts;
   std::transform(known.begin(), known.end(), std::back_inserter(parts), last_part);
@@ -121,7 +121,7 @@ std::string scenario_path(const std::string& word) {
     }
   }
   if (const fs::path file = file_here(word); !file.empty()) return file.string();
-  if (!home || word.find('#') != std::string::npos || (name.has_extension() && name.extension() != ".json"))
+  if (!home || word.contains('#') || (name.has_extension() && name.extension() != ".json"))
     return word;
 
   fs::path plain = names_folder ? name.lexically_relative(kFolder) : name;

@@ -57,7 +57,7 @@ void add_read_fields(const Watch& watch, const Expectations& plan, Focus& focus)
     if (field.layer != kNoLayer) focus.fields.emplace_back(field, nodes);
   });
   for (std::size_t w = 0; w < plan.property_of_watch.size(); ++w)
-    if (std::ranges::count(watch.properties, plan.property_of_watch[w]) > 0)
+    if (std::ranges::contains(watch.properties, plan.property_of_watch[w]))
       add_read_fields(plan.watches[w], plan, focus);
 }
 
@@ -65,7 +65,7 @@ void add_read_fields(const Watch& watch, const Expectations& plan, Focus& focus)
 void add_example(const causes::Analysis& analysis, Focus& focus) {
   SimTime until = !focus.has_goal() ? kStart : focus.window.until;
   for (const causes::Analysis::Step& step : analysis.steps) {
-    if (analysis.groups.empty() || std::ranges::count(analysis.groups.front().path, step.row) == 0) continue;
+    if (analysis.groups.empty() || !std::ranges::contains(analysis.groups.front().path, step.row)) continue;
     if (step.event != kNoEvent) focus.path.push_back(step.event);
     focus.window.until = until = std::max(until, step.time);
   }

@@ -40,7 +40,7 @@ bool is_blank(const Value& value) {
 bool carries(const std::vector<TraceField>& fields, const Value& value) {
   return value.type == ValueType::word && std::ranges::any_of(fields, [&](const TraceField& field) {
            return field.value.word == value.word ||
-                  field.value.word.find('"' + value.word + '"') != std::string::npos;
+                  field.value.word.contains('"' + value.word + '"');
          });
 }
 

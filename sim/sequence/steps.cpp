@@ -45,7 +45,7 @@ class Selector {
     for (const EventId event : focus_.path) keep(log_.of(event), with_causes);
     for (const Noted& noted : log_.all())
       if (noted.record.kind == RecordKind::operation &&
-          std::ranges::count(focus_.operations, std::pair(noted.record.time, noted.record.node)) > 0)
+          std::ranges::contains(focus_.operations, std::pair(noted.record.time, noted.record.node)))
         keep(&noted, with_causes);
     keep_quorums(with_causes);
     if (with_causes) keep_attempts();
@@ -73,7 +73,7 @@ class Selector {
       const Noted* sending = noted.record.kind != RecordKind::timer ? log_.at(noted.origin) : nullptr;
       const Noted* step = sending != nullptr ? log_.at(sending->step) : nullptr;
       if (step != nullptr && step->record.kind == RecordKind::timer &&
-          std::ranges::count(focus_.path, step->record.event) > 0)
+          std::ranges::contains(focus_.path, step->record.event))
         keep(&noted, false);
     }
   }

@@ -60,7 +60,7 @@ void Recorder::watch(const Operand& operand) {
     if (operand.type != ValueType::number && (operand.type != ValueType::flag || !has_copies)) return;
     graph_.contributions[Source::field(field)];
     const std::pair<FieldRef, std::int64_t> entry{field, 0};
-    if (std::ranges::count(fields_[node.index()], entry) != 0) return;
+    if (std::ranges::contains(fields_[node.index()], entry)) return;
     // The other replicas show which writes change the field.
     const NodeRange group = blueprint_.scenario.groups[blueprint_.group_of[node.index()].index()].nodes();
     for (const NodeId one : has_copies ? nodes_of({group}) : NodeSet{node})

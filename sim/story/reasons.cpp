@@ -304,7 +304,7 @@ std::vector<FaultId> Story::faults_of_causes(const Record& r) const {
 }
 
 bool ends_state(const MarkInfo& later, const MarkInfo& earlier) {
-  return (", " + later.ends + ", ").find(", " + earlier.name + ", ") != std::string::npos;
+  return (", " + later.ends + ", ").contains(", " + earlier.name + ", ");
 }
 
 std::uint32_t Story::begun_by(const Record& r) const {
@@ -340,7 +340,7 @@ void Story::follow_declared(const Record& r, Reason& reason) const {
       const std::string& name =
           simulation_.blueprint().protocols[marks_[i].layer.index()]->marks[marks_[i].index].name;
       if (marks_[i].node != reason.absence->silent ||
-          (info.comes_of + ",").find(" " + name + ",") == std::string::npos)
+          !(info.comes_of + ",").contains(" " + name + ","))
         continue;
       reason = {.kind = Reason::Kind::mark, .mark = static_cast<std::uint32_t>(i)};
       break;

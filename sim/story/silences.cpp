@@ -62,8 +62,8 @@ bool is_met_by_trouble(const Absence::Share& share) {
 
 bool is_mark_without_node(const Record& r, const Blueprint& blueprint) {
   return r.kind == RecordKind::mark &&
-         std::ranges::count(blueprint.protocols[r.layer.index()]->marks[r.index].fields, FieldType::node,
-                            &FieldInfo::type) == 0;
+         !std::ranges::contains(blueprint.protocols[r.layer.index()]->marks[r.index].fields, FieldType::node,
+                            &FieldInfo::type);
 }
 
 /// A time during which a fault kept one node from hearing another.

@@ -26,7 +26,7 @@ bool is_about(const ToldMark& mark, const Subjects& subjects, const Blueprint& b
 bool is_about(const ToldMark& mark, const NodeSet& nodes, const Blueprint& blueprint) {
   const Subjects own = subjects_of(mark, blueprint);
   return std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) {
-    return std::find(own.begin(), own.end(), blueprint.node_name(node)) != own.end();
+    return std::ranges::contains(own, blueprint.node_name(node));
   });
 }
 

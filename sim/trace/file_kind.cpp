@@ -78,17 +78,17 @@ std::string beginning_of(const std::string& path) {
 bool is_own(std::string_view text) {
   constexpr std::size_t kHead = 1000;
   return std::any_of(std::begin(kOwnFiles), std::end(kOwnFiles), [&](const OwnFile& own) {
-    return text.starts_with(own.begins) && text.substr(0, kHead).find(own.holds) != std::string_view::npos;
+    return text.starts_with(own.begins) && text.substr(0, kHead).contains(own.holds);
   });
 }
 
 Text name_of_content(std::string_view text, std::string_view ending) {
   const std::string head = lower_case(text.substr(0, 20));
-  if (head.starts_with("<?xml") && text.substr(0, 1000).find("<svg") != std::string_view::npos)
+  if (head.starts_with("<?xml") && text.substr(0, 1000).contains("<svg"))
     return {"an SVG picture", "un dibujo SVG"};
   for (const KnownContent& known : kKnownContents)
     if (head.starts_with(lower_case(known.begins))) return known.name;
-  if (text.find('\0') != std::string_view::npos) return {"a binary file", "un archivo binario"};
+  if (text.contains('\0')) return {"a binary file", "un archivo binario"};
   if (ending == "md" || ending == "markdown") return {"Markdown", "Markdown"};
   return {"text", "texto"};
 }
@@ -101,11 +101,11 @@ std::optional<OtherKind> other_kind_at(const std::string& path, const FileKind& 
   // A link is written through, so the name of its target counts.
   const std::string ending = ending_of(std::filesystem::weakly_canonical(path, none).string());
   const bool is_shared =
-      std::find(std::begin(kSharedEndings), std::end(kSharedEndings), ending) != std::end(kSharedEndings);
+      std::ranges::contains(kSharedEndings, ending);
   if (!is_shared && has_word(written.endings, ending)) return {};
   const std::string text = beginning_of(path);
   if (text.empty() || is_own(text)) return {};
-  if (!written.sign.empty() && text.find(written.sign) != std::string::npos) return {};
+  if (!written.sign.empty() && text.contains(written.sign)) return {};
   std::filesystem::path other = path;
   other.replace_extension(written.endings.substr(0, written.endings.find(' ')));
   if (other == path) other.replace_filename(other.stem().string() + "-2" + other.extension().string());

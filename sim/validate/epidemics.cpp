@@ -31,7 +31,7 @@ Samples spread(const Paper& paper, std::uint64_t seed, Laboratory& laboratory, i
   const auto trial = laboratory.trial(epidemic(n, rounds, gossip), seed);
   MarkWatch learnt(*trial, "gossip", "learns");
   trial->run();
-  const auto says = [&](std::string_view word) { return paper.metric.find(word) != std::string::npos; };
+  const auto says = [&](std::string_view word) { return paper.metric.contains(word); };
   const auto sites = static_cast<double>(n), reached = static_cast<double>(learnt.seen.size());
   if (says("residue")) return {Sample::share(1 - reached / sites, sites)};
   if (says("messages")) return {trial->total("news-told") / sites};
@@ -47,7 +47,7 @@ Samples spread(const Paper& paper, std::uint64_t seed, Laboratory& laboratory, i
 
 std::optional<Text> unknown_figure(const Paper& paper, Laboratory&) {
   for (const std::string_view known : {"residue", "messages", "t_last", "t_ave"})
-    if (paper.metric.find(known) != std::string::npos) return {};
+    if (paper.metric.contains(known)) return {};
   return sentence::skip_metric;
 }
 

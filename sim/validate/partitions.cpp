@@ -40,8 +40,8 @@ enum class RingFact : std::uint8_t { deviation, extremes, most };
 
 std::optional<RingFact> ring_fact_of(const Paper& paper) {
   if (paper.figures.size() == 2) return RingFact::extremes;
-  if (paper.metric.find("max") != std::string::npos) return RingFact::most;
-  if (paper.metric.find("sd") != std::string::npos) return RingFact::deviation;
+  if (paper.metric.contains("max")) return RingFact::most;
+  if (paper.metric.contains("sd")) return RingFact::deviation;
   return {};
 }
 

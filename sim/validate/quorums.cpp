@@ -100,7 +100,7 @@ Samples consistent_after(const Paper& paper, std::uint64_t seed, Laboratory& lab
 
 /// The same: the latency that 99.9 % of the operations do not exceed. Unit: ms.
 Samples tail_latency(const Paper& paper, std::uint64_t seed, Laboratory& laboratory) {
-  const bool is_read = paper.metric.find("read latency") != std::string::npos;
+  const bool is_read = paper.metric.contains("read latency");
   const auto trial = read_back(paper, seed, laboratory, 50'000, 0);
   return {trial->quantile(is_read ? "quorum-store.read" : "quorum-store.write", 0.999) / 1e6};
 }

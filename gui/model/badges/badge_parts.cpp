@@ -102,7 +102,7 @@ void add_timers(const LayerBadge& layer, const Simulation& simulation, StateBadg
       look.kind = BadgeTimer::Kind::awaited;
     const bool is_awaited = look.kind == BadgeTimer::Kind::awaited;
     // One wait is enough for a card.
-    if (is_awaited ? std::ranges::count(badge.timers, look.kind, &TimerLook::kind) > 0 : !layer.is_shown)
+    if (is_awaited ? std::ranges::contains(badge.timers, look.kind, &TimerLook::kind) : !layer.is_shown)
       continue;
     if (look.kind != BadgeTimer::Kind::ring) badge.lines.push_back(timer_line(look));
     badge.timers.push_back(std::move(look));

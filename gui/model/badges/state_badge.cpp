@@ -248,7 +248,7 @@ bool has_badges(const Blueprint& blueprint) {
 bool is_background(GroupId group, const Blueprint& blueprint) {
   bool supports = false;
   for (const StackEntry& entry : blueprint.scenario.groups[group.index()].stack) {
-    if (std::ranges::count(blueprint.scenario.shown_protocols, entry.protocol->name) > 0) return false;
+    if (std::ranges::contains(blueprint.scenario.shown_protocols, entry.protocol->name)) return false;
     supports = supports || entry.protocol->is_supporting;
   }
   return supports;
@@ -267,7 +267,7 @@ std::vector<LayerBadge> read_badges(const Simulation& simulation, NodeId node) {
   for (auto h = std::min<std::size_t>(group.height, simulation.nodes().stopped_from(node)); h-- > 0;) {
     const LayerId layer{static_cast<std::uint16_t>(group.bottom.value + h)};
     const ProtocolInfo& protocol = *blueprint.protocols[layer.index()];
-    const bool is_named = std::ranges::count(blueprint.scenario.shown_protocols, protocol.name) > 0;
+    const bool is_named = std::ranges::contains(blueprint.scenario.shown_protocols, protocol.name);
     if (is_member && !is_named && protocol.appearance.role == NodeRole::client) continue;
     const bool is_shown = is_subject(layer, blueprint) && (!is_hidden || protocol.supervises);
     if (protocol.badge != nullptr)
@@ -276,7 +276,7 @@ std::vector<LayerBadge> read_badges(const Simulation& simulation, NodeId node) {
     const bool has_content =
         protocol.badge != nullptr && (has_body(layers.front().badge) || protocol.is_supporting);
     is_hidden = (has_content && !protocol.uses.empty()) ||
-                std::ranges::count(protocol.views, ViewKind::placement, &ViewInfo::kind) > 0;
+                std::ranges::contains(protocol.views, ViewKind::placement, &ViewInfo::kind);
   }
   return layers;
 }
@@ -320,7 +320,7 @@ std::vector<StateBadge> state_badges(const Simulation& simulation) {
 
 bool is_subject(LayerId layer, const Blueprint& blueprint) {
   const auto is_named = [&](const std::string& name) {
-    return std::ranges::count(blueprint.scenario.shown_protocols, name) > 0;
+    return std::ranges::contains(blueprint.scenario.shown_protocols, name);
   };
   const Group& group = blueprint.scenario.groups[blueprint.wiring->layers[layer.index()].group.index()];
   return is_named(blueprint.protocols[layer.index()]->name) ||

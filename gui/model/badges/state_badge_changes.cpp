@@ -47,7 +47,7 @@ void mark_line(BadgeLine& line, const BadgeLine* before) {
   if (line.kind != BadgeLine::Kind::set || line.earlier > 0) return;
   std::vector<BadgeItem> removed;
   for (const BadgeItem& item : old.entries)
-    if (std::ranges::find(line.entries, item.text, &BadgeItem::text) == line.entries.end())
+    if (!std::ranges::contains(line.entries, item.text, &BadgeItem::text))
       removed.push_back({item.text, item.version, ItemChange::removed});
   line.entries.insert(line.entries.begin(), removed.begin(), removed.end());
 }

@@ -124,7 +124,7 @@ void replace_faults(Json& tree, const Blueprint& before, Json step) {
   add_step(tree, std::move(step));
   drop_broken(tree, before);
   // If the new step itself is wrong, the caller must see its error.
-  if (std::ranges::count(tree["timeline"].items(), added) == 0) add_step(tree, added);
+  if (!std::ranges::contains(tree["timeline"].items(), added)) add_step(tree, added);
 }
 
 void drop_step(Json& tree, FaultId step, const Blueprint& before) {

@@ -56,7 +56,7 @@ Field key_field(const Json& tree, const Path& object, const KeyInfo& key) {
 std::vector<Field> key_fields(const Json& tree, const Path& object, std::span<const KeyInfo> keys) {
   std::vector<Field> fields;
   for (const KeyInfo& key : keys)
-    if (std::ranges::count(kNestedKinds, key.kind) == 0) fields.push_back(key_field(tree, object, key));
+    if (!std::ranges::contains(kNestedKinds, key.kind)) fields.push_back(key_field(tree, object, key));
   return fields;
 }
 
@@ -164,7 +164,7 @@ std::vector<Field> step_fields(const Json& tree, const Scenario& scenario, Fault
     for (const StackEntry& entry : group.stack)
       for (const CommandInfo& command : entry.protocol->commands) {
         const std::string name = entry.name + "." + command.name;
-        if (std::ranges::count(fields[0].choices, name) > 0) continue;
+        if (std::ranges::contains(fields[0].choices, name)) continue;
         fields[0].choices.push_back(name);
         if (name != fields[0].value) continue;
         for (const FieldInfo& info : command.fields)

@@ -122,7 +122,7 @@ std::vector<StudyColumn> SeedStudy::columns() const {
   std::vector<StudyColumn> all;
   for (std::size_t run = 0; run < complete; ++run)
     for (const Figure& figure : runs_[run])
-      if (std::ranges::count(all, figure.column.name, &StudyColumn::name) == 0) all.push_back(figure.column);
+      if (!std::ranges::contains(all, figure.column.name, &StudyColumn::name)) all.push_back(figure.column);
   for (StudyColumn& column : all) {
     column.samples.resize(rows);
     // An ending lists a harm only if there is one. The other two kinds can be unknown.

@@ -55,7 +55,7 @@ Json starting_target(const FieldInfo& field, const Tier& tier, const Scenario& s
   };
   const Group* best = nullptr;
   for (const Group& group : scenario.groups)
-    if (std::ranges::count(tier.groups, group.name) == 0 &&
+    if (!std::ranges::contains(tier.groups, group.name) &&
         (best == nullptr || fitness(group) > fitness(*best)))
       best = &group;
   const bool is_set = field.type == FieldType::nodes;
@@ -261,8 +261,8 @@ void choose(Json& tree, const Blueprint& before, const Parameter& parameter, con
     if (word_in(value_at(tree, path)) != alternative) put_value(tree, path, value);
   for (const Need& need : services_for(parameter)) {
     const Json* timeline = tree.find("timeline");
-    const bool is_named = timeline != nullptr && to_json_text(*timeline).find(fmt::format(
-                                                     "{}-service", need.protocol)) != std::string::npos;
+    const bool is_named = timeline != nullptr && to_json_text(*timeline).contains(fmt::format(
+                                                     "{}-service", need.protocol));
     provide_service(tree, before.scenario, need.protocol, is_named || need.alternative == alternative);
   }
 }

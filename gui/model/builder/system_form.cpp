@@ -248,7 +248,7 @@ class SystemForm {
       field.label = both(parameter.layer.tier.name + ": " + field.name);
       field.name = parameter.layer.tier.name + "." + parameter.setting();
       field.choices = fitting_ends(field, tiers);
-      if (std::ranges::count(field.choices, field.value) == 0) field.choices.push_back(field.value);
+      if (!std::ranges::contains(field.choices, field.value)) field.choices.push_back(field.value);
       add_fields("line.", {field});
     }
   }

@@ -36,7 +36,7 @@ Json without_placement(const Json& tree, const Group& group) {
 std::string with_set_renamed(std::string text, const std::string& from, const std::string& to, bool is_node) {
   const auto joins = [&](std::size_t at) {
     return at < text.size() && (std::isalnum(static_cast<unsigned char>(text[at])) != 0 ||
-                                std::string_view("-_.$/").find(text[at]) != std::string_view::npos);
+                                std::string_view("-_.$/").contains(text[at]));
   };
   for (std::size_t at = text.find(from); at != std::string::npos; at = text.find(from, at + 1)) {
     const std::string_view head(text.data(), at);
@@ -54,7 +54,7 @@ std::string with_set_renamed(std::string text, const std::string& from, const st
 /// Renames a node set wherever the value of `key` uses it. A node's name may also stand before a field.
 void rename_set(Json& value, std::string_view key, const std::string& from, const std::string& to,
                 bool is_node = false) {
-  if (std::ranges::count(kKeysWithoutGroups, key) > 0) return;
+  if (std::ranges::contains(kKeysWithoutGroups, key)) return;
   if (value.is_string() && key != "stack")
     value = with_set_renamed(value.text(), from, to, is_node && key != "do" && key != "set");
   if (value.is_array())
@@ -88,7 +88,7 @@ std::vector<std::string> resized_names(const Tier& tier, const Scenario& scenari
 std::vector<std::string> zones_to_deal(const Tier& tier, const Scenario& scenario, std::size_t count) {
   std::vector<std::string> zones;
   const auto add = [&](std::string_view zone) {
-    if (!zone.empty() && std::ranges::count(zones, zone) == 0) zones.emplace_back(zone);
+    if (!zone.empty() && !std::ranges::contains(zones, zone)) zones.emplace_back(zone);
   };
   for (const Group& group : scenario.groups)
     if (contains(tier.nodes, group.first)) add(group.zone);
@@ -183,7 +183,7 @@ void complete_splits(Json& tree, const Blueprint& before, const Tier& tier, cons
 void require_one_name(const std::string& name) {
   constexpr Text kOneName{"write one name, without spaces or commas",
                           "escriba un solo nombre, sin espacios ni comas"};
-  if (name.empty() || name.find_first_of(", $") != std::string::npos || name.find("..") != std::string::npos)
+  if (name.empty() || name.find_first_of(", $") != std::string::npos || name.contains(".."))
     throw BadInput("--nodes", say(kOneName));
 }
 
@@ -296,8 +296,8 @@ void rename_node(Json& tree, const Blueprint& before, NodeId node, const std::st
   const std::string text = to_json_text(tree);
   for (std::size_t first = 0; first <= node.index(); ++first)
     for (std::size_t last = node.index();
-         last < all.size() && text.find(all[first] + "..") != std::string::npos; ++last)
-      if (const std::string range = all[first] + ".." + all[last]; text.find(range) != std::string::npos)
+         last < all.size() && text.contains(all[first] + ".."); ++last)
+      if (const std::string range = all[first] + ".." + all[last]; text.contains(range))
         rename_set(tree, "", range,
                    fmt::to_string(fmt::join(std::span(all).subspan(first, last - first + 1), ", ")));
   rename_set(tree, "", all[node.index()], name, true);

@@ -40,7 +40,7 @@ bool replaces_faults(std::string_view verb, const Blueprint& blueprint) {
 Period drawn_period(std::string_view verb, FaultId selected, SimTime playhead, const Blueprint& blueprint) {
   if (!replaces_faults(verb, blueprint)) return period_at(playhead, blueprint);
   const std::vector<FaultId> faults = faults_of(blueprint);
-  return period_in_place_of(std::ranges::count(faults, selected) > 0 ? selected : faults.front(), playhead,
+  return period_in_place_of(std::ranges::contains(faults, selected) ? selected : faults.front(), playhead,
                             blueprint);
 }
 

@@ -17,7 +17,7 @@ constexpr std::uint32_t kMostDrawn = 1000;
 /// Begins like a sentence, unless its first word is a node: "a" is another one than "A".
 void capitalise(std::string& text, const std::vector<std::string>& nodes) {
   const std::string first = text.substr(0, text.find_first_of(" ,;:"));
-  if (text.empty() || std::find(nodes.begin(), nodes.end(), first) != nodes.end()) return;
+  if (text.empty() || std::ranges::contains(nodes, first)) return;
   if (text[0] >= 'a' && text[0] <= 'z') text[0] = static_cast<char>(text[0] - 'a' + 'A');
 }
 
@@ -26,8 +26,7 @@ void add_words(const Scenario& scenario, ScenarioCard& card) {
   for (std::string* about : {&card.about.en, &card.about.es}) capitalise(*about, scenario.node_names);
   for (const Group& group : scenario.groups)
     for (const StackEntry& layer : group.stack)
-      if (std::find(card.protocols.begin(), card.protocols.end(), layer.protocol->name) ==
-          card.protocols.end())
+      if (!std::ranges::contains(card.protocols, layer.protocol->name))
         card.protocols.push_back(layer.protocol->name);
 }
 

@@ -69,7 +69,7 @@ CarriedSettings carried_settings(const Json& tree, const Tier& members, const Js
     else carried.left_out.push_back(protocol);
   }
   for (const JsonMember& usual : trial.find("params")->members())
-    if (std::ranges::count(carried.sets, advice::parameter_of(usual.key), advice::parameter_of) == 0)
+    if (!std::ranges::contains(carried.sets, advice::parameter_of(usual.key), advice::parameter_of))
       carried.sets.push_back(usual.key + "=" + usual.value.text());
   carry_network(tree, carried);
   return carried;
@@ -89,7 +89,7 @@ batch::Plan usual_faults_plan(const Json& tree, const Tier& members, const Scena
     if (zone == zones.end()) zone = zones.insert(zone, {group.zone});
     zone->count += group.count;
   }
-  if (zones.size() > 1 && std::ranges::count(zones, "", &advice::NamedCount::name) == 0)
+  if (zones.size() > 1 && !std::ranges::contains(zones, "", &advice::NamedCount::name))
     request.zones = zones;
   batch::Plan plan;
   advice::Campaign campaign = advice::campaign_for(request, advice::read_cluster(request), {});

@@ -95,7 +95,7 @@ Line line_of(const Happening& happening, const Recording& recording, const Story
       return line;
     }
   }
-  const bool has_colon = happening.says.en.find(": ") != std::string::npos;
+  const bool has_colon = happening.says.en.contains(": ");
   line.says = happening.says.empty()
                   ? happening.title
                   : say(has_colon ? kFaultLongLine : kFaultLine, happening.title,

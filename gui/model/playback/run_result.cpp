@@ -175,7 +175,7 @@ class ResultFacts {
     // A response time leaves out the failed requests.
     if (entry.meaning.role == MetricRole::response_time && run_.requests.not_ok > 0) return;
     if (is_time_in &&
-        ((!has_main() && !main.beside) || std::ranges::count(said_states_, entry.meaning.subject) > 0))
+        ((!has_main() && !main.beside) || std::ranges::contains(said_states_, entry.meaning.subject)))
       return;
     // A routine state has words of its own.
     if (is_main_bad() && entry.meaning.role != MetricRole::routine) {

@@ -116,7 +116,7 @@ Arrangement arrange(const Cast& cast, const Division& division, const Room& room
     return arrange_tiles(cast, division, room, head);
   if (auto replicas = arrange_replicas(cast, division, room, head)) return std::move(*replicas);
   const double foot = cast.has_tray ? kTrayRow : 0;
-  const bool has_clients = std::ranges::count(cast.cards, NodeRole::client, &Card::role) > 0;
+  const bool has_clients = std::ranges::contains(cast.cards, NodeRole::client, &Card::role);
   LayoutContest contest(cast, division, room, head + foot);
   for (std::size_t number = 0; number < std::size(kFormRules); ++number) {
     const auto form = static_cast<Form>(number);

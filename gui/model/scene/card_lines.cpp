@@ -72,7 +72,7 @@ BadgeLines card_lines(const Cast& cast, const Card& card, Form form, const CardS
                      say(kOfPlaces, look.together.size(), cast.members_for(look, moment))});
   // The dots of a compact queue need its figures.
   const bool has_small_queue =
-      form == Form::compact && std::ranges::count(lines, BadgeLine::Kind::queue, &BadgeLine::kind) > 0;
+      form == Form::compact && std::ranges::contains(lines, BadgeLine::Kind::queue, &BadgeLine::kind);
   if (form > Form::compact)
     lines = few_lines(std::move(lines), form == Form::two_values ? 2 : form == Form::one_value ? 1 : 0);
   else if (card.has_log) lines = few_lines(std::move(lines), 2);

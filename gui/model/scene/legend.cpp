@@ -67,7 +67,7 @@ struct SignsOfRun {
         has_log = has_log || line.kind == BadgeLine::Kind::log;
         has_unsettled = has_unsettled ||
                         (line.kind == BadgeLine::Kind::log &&
-                         std::ranges::count(line.entries, BadgeItem::Look::unsettled, &BadgeItem::look) > 0);
+                         std::ranges::contains(line.entries, BadgeItem::Look::unsettled, &BadgeItem::look));
         has_changes = has_changes || line.shows_changes();
         if (line.kind == BadgeLine::Kind::slots)
           for (const BadgeItem& slot : line.entries) {

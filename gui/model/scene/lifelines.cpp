@@ -57,7 +57,7 @@ Lifelines::Period Lifelines::period_at(SimTime now) const {
   return {first.from + shift, first.until + shift};
 }
 
-bool Lifelines::has(Arrow::Kind kind) const { return std::ranges::count(arrows, kind, &Arrow::kind) > 0; }
+bool Lifelines::has(Arrow::Kind kind) const { return std::ranges::contains(arrows, kind, &Arrow::kind); }
 
 bool Lifelines::has_cut() const { return std::ranges::any_of(events, &Event::is_cut); }
 

@@ -148,7 +148,7 @@ class LinkDrawer {
             });
         if (!linked_.contains(ordered(pair)) || (is_mutual && pair != ordered(pair))) continue;
         // A connected peer that lacks the tie has not given it up.
-        if (!is_mutual && std::ranges::count(moment_.connections, ConnectionLook{tie.peer, NodeId{n}}) > 0)
+        if (!is_mutual && std::ranges::contains(moment_.connections, ConnectionLook{tie.peer, NodeId{n}}))
           continue;
         const Arrangement& all = stage_.arrangement;
         const auto row = [&](std::size_t card, const std::string& part) {

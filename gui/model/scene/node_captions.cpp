@@ -207,7 +207,7 @@ void propose_for_failures(CaptionChoice& choice) {
     const NodeSet accusers = choice.nodes([&](NodeId node) {
       return std::ranges::all_of(paused, [&](NodeId one) {
         return contains(choice.look(node).failed, one) ||
-               std::ranges::count(choice.moment.connections, ConnectionLook{node, one, false}) > 0;
+               std::ranges::contains(choice.moment.connections, ConnectionLook{node, one, false});
       });
     });
     choice.propose(CaptionRank::waiting, accusers.empty() ? kPaused : kPausedAndLeft,
@@ -235,7 +235,7 @@ void propose_for_failures(CaptionChoice& choice) {
 }
 
 NodeSet nodes_with_sign(Icon sign, const CaptionChoice& choice) {
-  if (std::ranges::count(choice.moment.acting, true) == 0 || choice.moment.nodes.size() > kMostBadgeNodes)
+  if (!std::ranges::contains(choice.moment.acting, true) || choice.moment.nodes.size() > kMostBadgeNodes)
     return {};
   return choice.nodes([&](NodeId node) {
     const auto condition = condition_of(node, choice.moment, choice.cast);
@@ -273,7 +273,7 @@ void propose_for_connections(CaptionChoice& choice) {
   if (peers.size() < 2) return;
   const auto open = std::ranges::count_if(ends, [&](const ConnectionLook& end) {
     return end.is_open && end.node < end.peer &&
-           std::ranges::count(ends, ConnectionLook{end.peer, end.node}) > 0;
+           std::ranges::contains(ends, ConnectionLook{end.peer, end.node});
   });
   choice.propose(CaptionRank::calm, kConnected,
                  {CaptionChoice::number(static_cast<std::uint64_t>(open)),

@@ -270,7 +270,7 @@ void propose_for_cells(CaptionChoice& choice) {
     });
   };
   const NodeSet lacking = with_line([](const BadgeLine& line) {
-    return std::ranges::count(line.entries, BadgeItem::Look::missing, &BadgeItem::look) > 0;
+    return std::ranges::contains(line.entries, BadgeItem::Look::missing, &BadgeItem::look);
   }),
                 complete = set_difference(with_line([](const BadgeLine&) { return true; }), lacking);
   if (!lacking.empty())

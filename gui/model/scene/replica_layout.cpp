@@ -127,7 +127,7 @@ class ReplicaArranger {
 
 const Frame& column_of(const Placed& placed, std::size_t card) {
   const auto found = std::ranges::find_if(
-      placed.frames, [&](const Frame& frame) { return std::ranges::count(frame.cards, card) > 0; });
+      placed.frames, [&](const Frame& frame) { return std::ranges::contains(frame.cards, card); });
   INVARIANT(found != placed.frames.end(), "each replica stands in a column");
   return *found;
 }
@@ -168,7 +168,7 @@ Path route_between_columns(const Box& left, const Box& right) {
 
 std::optional<Arrangement> arrange_replicas(const Cast& cast, const Division& division, const Room& room,
                                             double head) {
-  if (!cast.has_only_replicas || std::ranges::count(division, kNone) > 0) return {};
+  if (!cast.has_only_replicas || std::ranges::contains(division, kNone)) return {};
   for (const HolderPlace place : {HolderPlace::above, HolderPlace::beside, HolderPlace::among}) {
     const ReplicaArranger arranger(cast, division, place);
     const Point least = arranger.size(kNarrowestColumn);

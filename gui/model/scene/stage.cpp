@@ -9,7 +9,7 @@
 namespace netsplit::gui::scenes {
 namespace {
 
-bool has_card(const Frame& frame, std::size_t card) { return std::ranges::count(frame.cards, card) > 0; }
+bool has_card(const Frame& frame, std::size_t card) { return std::ranges::contains(frame.cards, card); }
 
 }  // namespace
 

@@ -49,7 +49,7 @@ advice::Page page_so_far(const advice::Advice& advice, Language language) {
 bool has_keys_of_scenario(const std::string& path) {
   constexpr std::size_t kLargestScenario = 4'000'000;
   const std::string head = decode_damaged_text(read_file(path, {kLargestScenario}).value_or(""));
-  return head.find("\"nodes\"") != std::string::npos && head.find("\"stack\"") != std::string::npos;
+  return head.contains("\"nodes\"") && head.contains("\"stack\"");
 }
 
 /// The answer for a scenario or a student's sheet, which other pages open. Null for any other file.

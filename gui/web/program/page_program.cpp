@@ -109,7 +109,7 @@ std::string own_start_page(const fs::path& folder, std::string_view script) {
   if (!fs::exists(path, none)) return {};
   std::string page = read_whole(path);
   const auto loads = [&](std::string_view name) {
-    return page.find(fmt::format("<script src=\"{}\">", name)) != std::string::npos;
+    return page.contains(fmt::format("<script src=\"{}\">", name));
   };
   if (loads(script)) return page;
   const bool is_ours =

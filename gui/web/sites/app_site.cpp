@@ -116,7 +116,7 @@ NamedTexts app_files(const std::vector<FilledShelf>& shelves, const NamedTexts& 
   for (const FilledShelf& shelf : shelves)
     for (ScenarioCard card : shelf.cards) {
       card.about = {};
-      if (std::ranges::count(kFirstScenarios, card.name) > 0)
+      if (std::ranges::contains(kFirstScenarios, card.name))
         write_card(card, run_address(card.name) + "&play", true, data);
     }
   data.close(']')

@@ -84,7 +84,7 @@ QRectF FaultTimeline::bar_box(Period period, std::size_t row) const {
 
 QRectF FaultTimeline::box_of(FaultId step) const {
   for (std::size_t row = 0; step != kNoFault && row < tracks_.size(); ++row)
-    if (std::ranges::count(tracks_[row].bars, step, &Track::Bar::step) > 0)
+    if (std::ranges::contains(tracks_[row].bars, step, &Track::Bar::step))
       return bar_box(period_of(step), row);
   return {};
 }

@@ -50,7 +50,7 @@ void collect_tab_stops(QLayout* layout, std::vector<QWidget*>& stops) {
 
 void fill_form_list(QComboBox& list, const FormRow& row, const QString& for_nothing) {
   std::vector<std::string> choices = row.choices;
-  if (std::ranges::count(choices, value_in_force(row)) == 0)
+  if (!std::ranges::contains(choices, value_in_force(row)))
     choices.insert(choices.begin(), value_in_force(row));
   list.clear();
   for (const std::string& choice : choices)

@@ -22,7 +22,7 @@ void Desk::fork() {
   for (const Band& band : recording_->bands)
     if (band.kind == Band::Kind::fault && band.begin <= now() && band.fault.index() < begun.size())
       begun[band.fault.index()] = true;
-  if (std::find(begun.begin(), begun.end(), false) != begun.end())
+  if (std::ranges::contains(begun, false))
     change([&](Json& tree) {
       for (std::uint32_t i = 0; i < begun.size(); ++i)
         if (!begun[i]) rule_out_step(tree, FaultId{i});

@@ -37,7 +37,7 @@ std::vector<FaultId> with_own_row(const std::vector<FaultId>& steps, std::size_t
   ranked.resize(most - 1);
   std::vector<FaultId> own;
   std::copy_if(steps.begin(), steps.end(), std::back_inserter(own),
-               [&](FaultId step) { return std::find(ranked.begin(), ranked.end(), step) != ranked.end(); });
+               [&](FaultId step) { return std::ranges::contains(ranked, step); });
   return own;
 }
 
@@ -63,7 +63,7 @@ std::vector<TimeBar::Row> TimeBar::rows_of_steps(const Recording& recording) con
   const Blueprint& blueprint = *recording.blueprint;
   std::vector<FaultId> steps;
   for (const Band& band : recording.bands)
-    if (band.kind == Band::Kind::fault && std::find(steps.begin(), steps.end(), band.fault) == steps.end())
+    if (band.kind == Band::Kind::fault && !std::ranges::contains(steps, band.fault))
       steps.push_back(band.fault);
   // Commands and settings share a row if one of them has no name, or if they are many.
   const auto is_action = [&](FaultId step) {

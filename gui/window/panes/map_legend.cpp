@@ -90,7 +90,7 @@ void MapLegend::name_messages(const std::vector<std::uint16_t>& seen, const Desk
   messages_.clear();
   more_.words.clear();
   for (const Message& kind : kinds_)
-    if (std::find(seen.begin(), seen.end(), kind.name) != seen.end()) messages_.push_back(kind);
+    if (std::ranges::contains(seen, kind.name)) messages_.push_back(kind);
   const std::size_t all = messages_.size(), most = scenes::kMostLegendEntries - items_.size();
   if (is_open_) more_.words = desk.text(kLegendFewer);
   else if (all <= most && set_in_lines(messages_, lines_, gap())) return;

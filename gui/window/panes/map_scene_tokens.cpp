@@ -128,7 +128,7 @@ std::vector<std::uint16_t> MapScene::token_names() const {
       if (is_covered) continue;
       above.push_back(spot);
     }
-    if (std::find(names.begin(), names.end(), flight.name) == names.end()) names.push_back(flight.name);
+    if (!std::ranges::contains(names, flight.name)) names.push_back(flight.name);
   }
   std::sort(names.begin(), names.end());
   return names;

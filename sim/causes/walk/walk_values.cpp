@@ -136,7 +136,7 @@ std::optional<Cause> Walker::concurrent_writes(ItemId item, SimTime time) {
   std::vector<std::uint32_t> parts;
   for (auto later = writes.begin(); later != writes.end(); ++later) {
     // Only the last write of a part counts, because it has replaced those that it knew.
-    if (std::ranges::count(parts, at(*later).part()) != 0) continue;
+    if (std::ranges::contains(parts, at(*later).part())) continue;
     parts.push_back(at(*later).part());
     for (auto earlier = later + 1; earlier != writes.end(); ++earlier) {
       const RowId ruling = stored_of(*later)->conflict.en.empty() ? *earlier : *later;

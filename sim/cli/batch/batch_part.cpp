@@ -65,7 +65,7 @@ bool is_about_parts(const Arguments& arguments, std::string_view word) {
 
 void check_only_flags(const Arguments& arguments, const std::vector<std::string_view>& flags) {
   for (const Flag& flag : batch_command().flags)
-    if (arguments.has(flag.name) && std::find(flags.begin(), flags.end(), flag.name) == flags.end())
+    if (arguments.has(flag.name) && !std::ranges::contains(flags, flag.name))
       throw BadInput(std::string(flag.name), say(kPartNoFlag, arguments.words().front()));
 }
 

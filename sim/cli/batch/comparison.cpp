@@ -117,12 +117,12 @@ std::vector<batch::Table> Comparison::tables_with(const std::vector<batch::Colum
     std::vector<batch::Column> columns = chosen;
     if (with_constraints && !chosen.empty())
       for (batch::Column& column : batch::constraint_columns(prepared_, store_, s))
-        if (std::ranges::count(chosen, column.key, &batch::Column::key) == 0)
+        if (!std::ranges::contains(chosen, column.key, &batch::Column::key))
           columns.push_back(std::move(column));
     if (chosen.empty() && !required_.empty()) columns = batch::default_columns(prepared_, store_, s);
     // These come early, so that the short table has them.
     for (const batch::Column& column : required_) {
-      if (std::ranges::count(columns, column.key, &batch::Column::key) == 0) columns.push_back(column);
+      if (!std::ranges::contains(columns, column.key, &batch::Column::key)) columns.push_back(column);
       std::stable_partition(columns.begin(), columns.end(),
                             [&](const batch::Column& other) { return other.key == column.key; });
     }
@@ -229,7 +229,7 @@ void Comparison::choose_cheapest(const std::string& cost) {
     for (batch::TableCell& cell : in.cells) cell.is_best = cell.is_worst = false;
   for (batch::Table& table : tables_)
     for (std::size_t r = 0; r < table.rows.size(); ++r)
-      table.rows[r].mark = std::ranges::count(cheapest.rows, r) > 0 ? batch::Mark::best : batch::Mark::none;
+      table.rows[r].mark = std::ranges::contains(cheapest.rows, r) ? batch::Mark::best : batch::Mark::none;
 }
 
 void Comparison::make_matrix(const std::string& key) {

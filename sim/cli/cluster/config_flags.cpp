@@ -47,7 +47,7 @@ std::vector<std::string> config_sets(const ScenarioFile& file, const Arguments& 
     complain(terminal, format(terminal.language, kSettingUnused, printable(what)));
   };
   if (std::ranges::any_of(scenario.groups, [&](const Group& group) {
-        return std::ranges::count(group.roles, settings->role) > 0;
+        return std::ranges::contains(group.roles, settings->role);
       }))
     settings->parameters.of_strategy["role"] = "role " + settings->role;
   else if (!settings->role.empty()) is_unused("role=" + settings->role);
@@ -83,7 +83,7 @@ config::SettingsRequest settings_request(const Arguments& arguments) {
   request.primary = arguments.value("--primary").value_or("");
   request.defines = arguments.values("--define");
   for (const std::string& define : request.defines)
-    if (define.find('=') == std::string::npos) throw BadInput("-D", say(kEnvForm));
+    if (!define.contains('=')) throw BadInput("-D", say(kEnvForm));
   return request;
 }
 
@@ -113,7 +113,7 @@ ScenarioFile configured_scenario(const std::string& path, const Arguments& argum
   ScenarioFile file = scenario_file(path);
   std::vector<std::string> sets = config_sets(file, arguments, terminal);
   std::erase_if(sets, [&](const std::string& set) {
-    return std::ranges::count(overrides.sets, advice::parameter_of(set), advice::parameter_of) > 0;
+    return std::ranges::contains(overrides.sets, advice::parameter_of(set), advice::parameter_of);
   });
   overrides.sets.insert(overrides.sets.begin(), sets.begin(), sets.end());
   return file;

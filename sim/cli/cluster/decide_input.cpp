@@ -98,7 +98,7 @@ void take_settings(const config::Settings& file, bool is_all, DecideInput& input
   if (!file.role.empty() && input.logged.empty()) own["role"] = file.role;
   if (!file.referee.empty()) own["address"] = file.referee.substr(file.referee.find('@') + 1);
   for (const auto& [name, value] : own)
-    if (std::ranges::count(input.settings, name, &clusters::StrategySetting::name) == 0)
+    if (!std::ranges::contains(input.settings, name, &clusters::StrategySetting::name))
       input.settings.push_back({name, value});
 }
 

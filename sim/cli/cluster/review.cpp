@@ -139,7 +139,7 @@ std::vector<Flag> review_flags() {
   constexpr std::string_view kAsInCompare[] = {"--product", "--env", "--strategies", "--over",
                                                "--seeds",   "--set", "--jobs",       "--quiet"};
   for (const Flag& flag : plan_flags())
-    if (std::ranges::count(kAsInCompare, flag.name) > 0) flags.push_back(flag);
+    if (std::ranges::contains(kAsInCompare, flag.name)) flags.push_back(flag);
   const std::vector<Flag> own = {
       {"--details",
        "",
@@ -155,7 +155,7 @@ std::vector<Flag> review_flags() {
       {"--json", "", "", {"print the answer as JSON", "imprime la respuesta como JSON"}}};
   flags.insert(flags.end(), own.begin(), own.end());
   for (Flag& flag : flags)
-    if (std::ranges::count(kOnlyWithoutFile, flag.name) > 0) flag.group = FlagGroup::without_file;
+    if (std::ranges::contains(kOnlyWithoutFile, flag.name)) flag.group = FlagGroup::without_file;
   return flags;
 }
 

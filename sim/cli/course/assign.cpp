@@ -130,7 +130,7 @@ void print_class(const grading::Key& key, const std::vector<grading::Person>& li
     const grading::Person& one = key.students[i].person;
     if (roster.with_name({one.name}, course::Likeness::strict).size() > 1)
       dialogue.write(say(kAssignNamesake, sheet_file(key, i), one.participant), Ink::yellow);
-    if (std::ranges::count(positions, std::optional(i)) == 0)
+    if (!std::ranges::contains(positions, std::optional(i)))
       dialogue.write(say(kAssignUnlisted, shown(one.name), sheet_file(key, i)), Ink::yellow);
   }
 }

@@ -74,7 +74,7 @@ std::vector<std::size_t> rows_of_owner(const grading::Worksheet& worksheet, cons
   if (std::vector<std::size_t> members = worksheet.members_of(owner.name); !members.empty()) return members;
   if (const auto row = listed.with_number(owner.participant);
       row && course::plain_name(owner.name + " " + owner.participant)
-                     .find(course::plain_name(worksheet.people()[*row].name)) != std::string::npos)
+                     .contains(course::plain_name(worksheet.people()[*row].name)))
     return {*row};
   const std::vector<std::size_t> named = listed.with_name(owner, course::Likeness::rotated);
   return named.size() == 1 ? named : std::vector<std::size_t>{};

@@ -210,7 +210,7 @@ void check_answer_file(std::span<const course::Quiz> quizzes, const Arguments& a
   if (!file) return;
   Problems ignored;
   for (const course::SavedAnswer& row : course::read_answer_table(*file, ignored))
-    if (row.given.run && std::ranges::count(quizzes, *row.given.run, &course::Quiz::fingerprint) == 0)
+    if (row.given.run && !std::ranges::contains(quizzes, *row.given.run, &course::Quiz::fingerprint))
       throw BadInput("--answers " + printable(*file), say(kPredictOtherAnswers, shown(row.scenario)),
                      say(kPredictOtherAnswersHint));
 }

@@ -34,7 +34,7 @@ std::vector<std::string> literal_words(const Command& command) {
   std::string word;
   const auto end_word = [&] {
     if (word == "flags") word.clear();
-    if (!word.empty() && std::find(words.begin(), words.end(), word) == words.end()) words.push_back(word);
+    if (!word.empty() && !std::ranges::contains(words, word)) words.push_back(word);
     word.clear();
   };
   bool is_placeholder = false;
@@ -59,7 +59,7 @@ std::vector<std::string> literal_words(const Command& command) {
 std::string_view names_for(const Command& command) {
   if (!command.names.empty()) return command.names;
   const auto takes = [&](std::string_view placeholder) {
-    return command.usage.find(placeholder) != std::string_view::npos;
+    return command.usage.contains(placeholder);
   };
   return takes("FILE") || takes("SCENARIO") ? "scenarios" : "";
 }
@@ -79,7 +79,7 @@ std::string values_of(const Flag& flag) {
     return fmt::format("{}", fmt::join(names, " "));
   }
   std::string values(flag.value);
-  const bool is_list = values.find('|') != std::string::npos;
+  const bool is_list = values.contains('|');
   const bool is_typed =
       std::none_of(values.begin(), values.end(), [](char c) { return c >= 'A' && c <= 'Z'; });
   if (!is_list || !is_typed) return {};
@@ -129,7 +129,7 @@ std::string bash_completion() {
       const std::string choices = values_of(flag);
       const std::string line =
           fmt::format("    {}) COMPREPLY=($(compgen -W '{}' -- \"$word\")); return ;;\n", flag.name, choices);
-      if (!choices.empty() && values.find(line) == std::string::npos) values += line;
+      if (!choices.empty() && !values.contains(line)) values += line;
     }
     cases += fmt::format("    {}) flags='{}' words='{}' lists='{}' ;;\n", command.word, flags.substr(1),
                          fmt::join(literal_words(command), " "), names_for(command));

@@ -35,7 +35,7 @@ std::string form_rows(const ClaimForms& forms, Language language) {
 std::string expectation_keys(std::initializer_list<std::string_view> words, Language language) {
   Rows rows;
   for (const KeyInfo& key : keys_of("expectation"))
-    if (std::find(words.begin(), words.end(), key.word) != words.end())
+    if (std::ranges::contains(words, key.word))
       rows.push_back({std::string(key.word),
                       fmt::format("{} ({})", key.help.in(language), kind_words(key.kind, language))});
   return table(rows);

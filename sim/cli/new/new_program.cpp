@@ -57,11 +57,11 @@ NewProgram new_program(const Arguments& arguments, Language of_comments) {
   if (kind == "lab")
     return lab_skeleton(name, std::string(language->extension), arguments.value("--dir").value_or("."),
                         of_comments);
-  if (is_exercise && std::ranges::count(kExercises, name) == 0)
+  if (is_exercise && !std::ranges::contains(kExercises, name))
     throw BadInput("new", say(kNoSuchExercise, shown(name)),
                    say(sentence::flag_choices, "heartbeat, tsae, strategy"));
-  if (!is_exercise && (std::ranges::count(kNamesOfModules, name) > 0 ||
-                       (kind == "strategy" && std::ranges::count(clusters::strategy_choices(), name) > 0)))
+  if (!is_exercise && (std::ranges::contains(kNamesOfModules, name) ||
+                       (kind == "strategy" && std::ranges::contains(clusters::strategy_choices(), name))))
     throw BadInput("new", say(kProgramNameTaken, name));
 
   const std::string stem = is_exercise ? "exercises/" + name : "templates/my_" + kind;

@@ -94,7 +94,7 @@ void check_placeholders(Reading& reading, const Spot& spot, const Subject& subje
   const std::string& text = spot->text();
   for (std::size_t open = text.find('{'); open != std::string::npos; open = text.find('{', open + 1))
     if (const std::string word = text.substr(open, text.find('}', open) - open + 1);
-        std::ranges::count(known, word) == 0)
+        !std::ranges::contains(known, word))
       return reading.unknown(spot, kNoPlaceholder, word, known);
 }
 
@@ -123,8 +123,8 @@ void check_step(Reading& reading, const Spot& step, bool is_first, const Subject
     const bool is_wait = member.key == "delay" && step->find("degrade") == nullptr;
     if (member.key == "at" || member.key == "name" || ((is_wait || member.key == "after") && is_first))
       reading.error_at_key(spot, say(kOwnStart, shown(member.key)), say(kOwnStartHint));
-    else if (std::ranges::count(kRangeKeys, member.key) > 0) check_times(reading, spot);
-    else if (std::ranges::count(keys, member.key) == 0 && !has_action)
+    else if (std::ranges::contains(kRangeKeys, member.key)) check_times(reading, spot);
+    else if (!std::ranges::contains(keys, member.key) && !has_action)
       reading.unknown(spot, kNoStepKey, member.key, keys, true);
     else if (member.key == "times") reading.read_whole(spot, 1, 100);
     else if (spot->is_string() && member.key != "title") check_placeholders(reading, spot, subject);
@@ -236,11 +236,11 @@ void apply_rates(const std::string& path, Study& study) {
   std::vector<std::string> known{"full-restart", "repair"};
   for (const Fault& fault : study.faults) known.push_back(fault.name);
   for (const CatalogueEntry& entry : read_catalogue("", study.system).entries)
-    if (std::ranges::count(known, entry.fault.name) == 0) known.push_back(entry.fault.name);
+    if (!std::ranges::contains(known, entry.fault.name)) known.push_back(entry.fault.name);
   if (!root->is_object()) reading.wrong_kind(root, kRatesWanted);
   for (std::size_t i = 0; root->is_object() && i < root->members().size(); ++i) {
     const Spot spot(root, root->members()[i]);
-    if (std::ranges::count(known, spot.key()) == 0) {
+    if (!std::ranges::contains(known, spot.key())) {
       reading.error_at_key(spot, say(kNoSuchFault, shown(spot.key())), names_of_faults(spot.key(), known));
     } else if (!read_repair_time(reading, spot, study.times)) {
       const double rate = read_rate(reading, spot);

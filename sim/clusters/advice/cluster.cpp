@@ -220,7 +220,7 @@ void read_expendable(const std::vector<std::string>& expendable, Cluster& cluste
   const std::vector<std::string> roles = cluster.model.telling_roles();
   NodeSet going;
   for (const std::string& role : expendable) {
-    if (std::ranges::count(roles, role) == 0)
+    if (!std::ranges::contains(roles, role))
       throw BadInput("--expendable", say(kNoSuchRole, shown(role)),
                      say(roles.empty() ? kRolesHint : kRolesAre, fmt::to_string(fmt::join(roles, ", "))));
     cluster.expendable.push_back(role);

@@ -115,7 +115,7 @@ Case worst_case(const Assessment& row, FaultIndex fault, const Study& study) {
   if (!rules_of(study).has_primary) return {fault};
   std::vector<Case> cases = places_of(fault, study);
   std::erase_if(cases, [&](const Case& one) {
-    return std::ranges::count(runs_in(row, one, study), row.cells[fault].ending(), &Outcome::ending) == 0;
+    return !std::ranges::contains(runs_in(row, one, study), row.cells[fault].ending(), &Outcome::ending);
   });
   return cases.size() == 1 ? cases.front() : Case{fault};
 }

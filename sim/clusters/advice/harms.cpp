@@ -115,7 +115,7 @@ std::string Wording::split_brains(RowIndex row, const std::vector<FaultIndex>& n
   for (const Risk& risk : risks_of(advice_, row)) {
     if (!concerns(advice_.study.faults[risk.fault], own, advice_.study)) continue;
     const Cell& cell = own.cells[risk.fault];
-    const bool is_named = std::ranges::count(named, risk.fault) > 0;
+    const bool is_named = std::ranges::contains(named, risk.fault);
     const bool has_limit = advice_.study.faults[risk.fault].kind == FaultKind::pause && own.pause_doubling;
     if (cell.ending() == Ending::unsafe_at_end && !is_named) add(SplitKind::lasting, title(risk.fault));
     if (cell.has_lesser_split && !has_limit && (!is_named || cell.ending() == Ending::unsafe_at_end))

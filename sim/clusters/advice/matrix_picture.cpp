@@ -152,7 +152,7 @@ class MatrixDrawing {
 
   void section(FaultKind kind) {
     const IdVector<FaultIndex, Fault>& faults = advice_.study.faults;
-    if (std::ranges::count(faults, kind, &Fault::kind) == 0) return;
+    if (!std::ranges::contains(faults, kind, &Fault::kind)) return;
     write(kEdge, y_ + 16, words_(kKindTitles[static_cast<std::size_t>(kind)]), {12, kFaintPen.colour, true});
     for (const FaultIndex f : faults.ids()) {
       if (faults[f].kind != kind) continue;

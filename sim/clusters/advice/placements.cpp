@@ -159,7 +159,7 @@ std::vector<Victims> victims_in_pods(const CatalogueEntry& entry, const Cluster&
   const std::string steps = to_json_text(Json(entry.steps));
   const bool names_members =
       std::any_of(std::begin(kNodePlaceholders), std::end(kNodePlaceholders) - 1,
-                  [&](std::string_view set) { return steps.find(set) != std::string::npos; });
+                  [&](std::string_view set) { return steps.contains(set); });
   if (!names_members || count == 0 || count == n) return {{first_of(all, count), 1}};
   const double share = static_cast<double>(count) / static_cast<double>(n);
   return {{first_of(all, count), share}, {set_difference(all, first_of(all, n - count)), 1 - share}};
@@ -202,7 +202,7 @@ std::vector<Placement> placements_of(const CatalogueEntry& entry, const Cluster&
   const std::string steps = to_json_text(Json(entry.steps));
   for (const Placement& placement : placements)
     for (std::size_t p = 0; p < placement.sets.size(); ++p)
-      if (placement.sets[p].empty() && steps.find(kNodePlaceholders[p]) != std::string::npos) return {};
+      if (placement.sets[p].empty() && steps.contains(kNodePlaceholders[p])) return {};
   for (Placement& placement : placements)
     for (const NodeSet& nodes : placement.sets)
       placement.texts.push_back(names_in(placement, nodes, cluster));

@@ -96,8 +96,8 @@ class FieldReader {
 
   std::vector<std::string> arbiter_zones() const {
     std::vector<std::string> zones = words();
-    if (zones.size() > kMostArbiters || std::ranges::count(zones, "") > 0 ||
-        text_.find('=') != std::string::npos)
+    if (zones.size() > kMostArbiters || std::ranges::contains(zones, "") ||
+        text_.contains('='))
       refuse(say(kArbiterForm, kMostArbiters));
     return zones;
   }
@@ -206,7 +206,7 @@ void ClusterRequest::set(Field field, const std::string& text) {
 void ClusterRequest::derive_size() {
   if (nodes || !members.empty()) return;
   std::size_t size = total_of(hosts).servers;
-  if (hosts.empty() && std::ranges::count(zones, 0U, &NamedCount::count) == 0)
+  if (hosts.empty() && !std::ranges::contains(zones, 0U, &NamedCount::count))
     for (const NamedCount& zone : zones) size += zone.count;
   if (size > clusters::kMostModelled)
     throw names.error(hosts.empty() ? Field::zones : Field::hosts,
@@ -243,7 +243,7 @@ TypedFields ClusterRequest::spelled() const {
 }
 
 bool ClusterRequest::has(Field field) const {
-  return std::ranges::count(spelled(), field, &TypedFields::value_type::first) > 0;
+  return std::ranges::contains(spelled(), field, &TypedFields::value_type::first);
 }
 
 void ClusterRequest::add_discovery(const config::Settings& settings) {

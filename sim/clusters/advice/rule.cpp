@@ -382,7 +382,7 @@ std::vector<RowIndex> matrix_columns(const Advice& advice) {
   timeouts.resize(std::min(timeouts.size(), kMostTimeouts));
   columns.insert(columns.begin(), advice.focus);
   columns.insert(columns.end(), timeouts.begin(), timeouts.end());
-  if (const auto present = present_row(advice); present && std::ranges::count(columns, *present) == 0)
+  if (const auto present = present_row(advice); present && !std::ranges::contains(columns, *present))
     columns.push_back(*present);
   return columns;
 }

@@ -121,7 +121,7 @@ std::optional<Study> stored_study(const batch::Plan& plan) {
                             t.has("size") ? t.at("size").count() : 0});
   }
   for (const FaultIndex f : study.faults.ids())
-    if (std::ranges::count(study.trials, f, &Trial::fault) == 0) refuse_study("trials");
+    if (!std::ranges::contains(study.trials, f, &Trial::fault)) refuse_study("trials");
   return study;
 }
 

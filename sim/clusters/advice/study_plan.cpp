@@ -51,7 +51,7 @@ UserText cluster_title(const Cluster& cluster, const Study& study) {
   if (study.zones.size() > 1)
     title = say(kInItsZones, title, study.zones.size(),
                 cut_short(fmt::format("{}", fmt::join(study.zones, "+")), 24));
-  const bool has_rollout = std::ranges::count(study.faults, FaultKind::rollout, &Fault::kind) > 0;
+  const bool has_rollout = std::ranges::contains(study.faults, FaultKind::rollout, &Fault::kind);
   return has_rollout ? say(kInRollout, title, cluster.size() + cluster.surge) : title;
 }
 
@@ -64,7 +64,7 @@ Study describe_study(const Campaign& campaign) {
     study.faults.push_back(placed.fault);
   }
   for (const CatalogueEntry& entry : read_catalogue("", cluster.system).entries) {
-    if (std::ranges::count(study.faults, entry.fault.name, &Fault::name) > 0 || entry.fault.is_aside)
+    if (std::ranges::contains(study.faults, entry.fault.name, &Fault::name) || entry.fault.is_aside)
       continue;
     const bool can_happen = !subject_of(cluster.system).placements(entry, cluster).empty();
     study.is_partial = study.is_partial || can_happen;
@@ -122,7 +122,7 @@ std::vector<std::pair<PlacedFault, Tested>> possible_faults(Catalogue catalogue,
     if (entry.fault.name == kSafetyPause && !cluster.goal.empty()) required.insert(required.begin(), entry);
   const auto name_of = [](const CatalogueEntry& entry) { return std::string_view(entry.fault.name); };
   for (const CatalogueEntry& entry : required)
-    if (std::ranges::count(catalogue.entries, entry.fault.name, name_of) == 0)
+    if (!std::ranges::contains(catalogue.entries, entry.fault.name, name_of))
       catalogue.entries.push_back(entry);
   std::vector<std::pair<PlacedFault, Tested>> faults;
   const auto add = [&](const CatalogueEntry& entry, Tested tested) {
@@ -235,7 +235,7 @@ void add_present_settings(const std::vector<std::string>& sets, const std::vecto
       continue;
     }
     present.push_back(set);
-    if (std::ranges::count(kept, parameter, parameter_of) > 0 || std::ranges::count(axis->values, value) > 0)
+    if (std::ranges::contains(kept, parameter, parameter_of) || std::ranges::contains(axis->values, value))
       continue;
     axis->values.push_back(value);
     std::ranges::stable_sort(axis->values, {}, batch::time_of_label);
@@ -263,7 +263,7 @@ std::optional<Json> named_scenario(const std::string& path, bool has_display_nam
   std::vector<std::string> known;
   for (const TrialScenario& one : campaign.faults.back().trials) {
     // "pause" and "pause.other" name the first scenario that begins so.
-    if (name.find('.') == std::string::npos || (one.name + ".").starts_with(name + ".")) {
+    if (!name.contains('.') || (one.name + ".").starts_with(name + ".")) {
       if (!has_display_names) return one.scenario;
       const UserText& title = campaign.faults.back().fault.title;
       Json scenario = one.scenario;

@@ -114,7 +114,7 @@ struct Rules {
   std::span<const Field> refused_fields{};
   Text refusal{};
 
-  bool takes(Field field) const { return std::ranges::count(refused_fields, field) == 0; }
+  bool takes(Field field) const { return !std::ranges::contains(refused_fields, field); }
 };
 
 /// The refused fields of a system without arbiters and writes, and its message.

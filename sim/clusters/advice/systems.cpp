@@ -17,7 +17,7 @@ std::string system_called(const std::string& name, const config::FieldNames& nam
   std::string system = lower_case(name);
   if (system == "postgresql" || system == "patroni") system = kPostgres;
   if (system == "sentinel" || system == "valkey") system = kRedis;
-  if (std::ranges::count(kDatabases, system) == 0 && system != "pekko" && system != "akka")
+  if (!std::ranges::contains(kDatabases, system) && system != "pekko" && system != "akka")
     throw names.error(Field::system, say(kSystemForm));
   return system;
 }

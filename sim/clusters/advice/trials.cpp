@@ -132,7 +132,7 @@ class TrialWriter {
                {{"en", fmt::format("fault {}", position + 1)}, {"es", fmt::format("fallo {}", position + 1)}})
           .add("after", kFirstStep);
     for (const JsonMember& member : given.members()) {
-      if (std::ranges::count(kRangeKeys, member.key) > 0) continue;
+      if (std::ranges::contains(kRangeKeys, member.key)) continue;
       step.add(member.key, member.value);
       for (std::size_t p = 0; member.value.is_string() && p < placement_.texts.size(); ++p)
         step.add(member.key, with_value(step[member.key].text(),

@@ -102,7 +102,7 @@ const Terms& terms_of(const Advice& advice) { return terms_of(advice.study); }
 std::string timeouts_text(const Candidate& candidate, const Candidate& other = {}) {
   std::string text;
   for (const auto& timeout : candidate.timeouts)
-    if (std::ranges::count(other.timeouts, timeout) == 0)
+    if (!std::ranges::contains(other.timeouts, timeout))
       text += fmt::format("{}{} = {}", text.empty() ? "" : ", ", timeout.first, timeout.second);
   return text;
 }
@@ -354,7 +354,7 @@ std::vector<std::string> Wording::assumed() const {
   add(say(study.times.is_restart_measured ? kMeasuredTimes : terms_of(advice_).repairs,
           duration_text(study.times.full_restart), duration_text(study.times.repair)),
       Field::rates);
-  if (std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0)
+  if (std::ranges::contains(study.faults, kSafetyPause, &Fault::name))
     add(say(kAssumedPause, duration_text(safe_pause(study.longest_pause)),
             duration_text(study.longest_pause)),
         Field::longest_pause);

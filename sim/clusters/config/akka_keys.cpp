@@ -80,7 +80,7 @@ bool is_distinctive(std::string_view name) {
   constexpr std::string_view kNames[] = {
       kProviderKey,  kAutoDownKey,    "active-strategy",    "stable-after", "down-all-when-unstable",
       "quorum-size", "down-if-alone", "down-removal-margin"};
-  return std::ranges::count(kNames, name) > 0;
+  return std::ranges::contains(kNames, name);
 }
 
 /// Returns the modelled key that a path below the root was probably meant to be. Empty if there is none.
@@ -140,7 +140,7 @@ class OtherKeys {
     // A quoted key with dots is one key.
     for (const auto& [key, member] : value.members)
       walk(member, fmt::format("{0}{1}{2}{3}{2}", path, path.empty() ? "" : ".",
-                               key.find('.') == std::string::npos ? "" : "\"", key));
+                               !key.contains('.') ? "" : "\"", key));
     if (value.kind != Hocon::Kind::object && value.kind != Hocon::Kind::absent && !handled_.contains(path))
       note(path, value);
   }
@@ -189,7 +189,7 @@ class OtherKeys {
           rest.starts_with("cluster.") || rest.starts_with("coordinated-shutdown."))
         return root_ + rest;
     if (const std::string key = meant_bootstrap_key(below); !key.empty()) return root_ + key;
-    if (path.starts_with("management.") && std::ranges::count(kBootstrapKeys, path, &AkkaKey::key) > 0)
+    if (path.starts_with("management.") && std::ranges::contains(kBootstrapKeys, path, &AkkaKey::key))
       return root_ + path;
     if (!path.starts_with(root_) && !below.starts_with("cluster.") && !below.starts_with(kResolverKeys) &&
         below != kProviderKey)
@@ -201,7 +201,7 @@ class OtherKeys {
   /// Lists a whole module as one entry, because its keys can be the user's own words.
   void note_unmodelled(std::string key, const Origin& origin) {
     const bool is_detector =
-        key.starts_with("remote.") && key.find("-failure-detector.") != std::string::npos;
+        key.starts_with("remote.") && key.contains("-failure-detector.");
     std::size_t end = std::string::npos;
     if (key.starts_with("cluster.")) {
       key.erase(0, key.find('.') + 1);

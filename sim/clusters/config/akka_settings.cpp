@@ -178,14 +178,14 @@ class AkkaReader {
           all_.find(root + ".cluster") != nullptr || all_.find(root + ".actor.provider") != nullptr;
       return std::tuple(is_cluster, -std::ranges::count(root, '.'), root.ends_with("pekko"));
     });
-    if (roots.size() > 1 || root_.find('.') != std::string::npos) assume(say(kOtherRoot, root_));
+    if (roots.size() > 1 || root_.contains('.')) assume(say(kOtherRoot, root_));
   }
 
   /// The name of a file decides only if the settings fit both platforms.
   bool is_for_dot_net() const {
     const auto has = [&](const char* key) { return all_.find(root_ + key) != nullptr; };
     const auto names_class = [](const SourceFile& file) {
-      return file.text.find("\"Akka.") != std::string::npos;
+      return file.text.contains("\"Akka.");
     };
     if (has(".remote.dot-netty") || std::ranges::any_of(files_, names_class)) return true;
     if (has(".remote.artery") || has(".remote.netty") || text_of(kProviderKey).starts_with("akka."))
@@ -316,7 +316,7 @@ class AkkaReader {
       if (!parameters.has_resolver()) return ignore(known.key, say(kResolverOff));
       const std::string_view below = known.key.substr(kResolverKeys.size());
       if (below.starts_with(parameters.strategy + ".")) return read_strategy_key(known);
-      if (below.find('.') != std::string_view::npos)
+      if (below.contains('.'))
         return ignore(known.key, say(kOtherStrategy, parameters.strategy));
     }
     const auto value = take(known.key);

@@ -65,7 +65,7 @@ void add_restart_changes(const Parameters& to, const Settings& from, std::vector
     const std::string_view name = known.key.substr(known.key.rfind('.') + 1);
     const std::string value = value_in(wanted.of_strategy, name, known.by_default());
     const bool wakes_up =
-        now.strategy != wanted.strategy && std::ranges::count(from.no_effect, known.key, &KeyNote::key) > 0;
+        now.strategy != wanted.strategy && std::ranges::contains(from.no_effect, known.key, &KeyNote::key);
     const std::string former = value_in(now.of_strategy, name, known.by_default());
     if (wakes_up) changes.push_back({std::string(known.key), value});
     else if (value != former)
@@ -81,7 +81,7 @@ void add_restart_changes(const Parameters& to, const Settings& from, std::vector
 std::string Change::line(std::string_view root) const {
   if (key == kPreStopKey) return "# StatefulSet: " + text();
   if (key == kRolloutWaitKey) return "# Not a key of this file: " + text();
-  const bool is_of_bootstrap = std::ranges::count(kBootstrapKeys, key, &AkkaKey::key) > 0;
+  const bool is_of_bootstrap = std::ranges::contains(kBootstrapKeys, key, &AkkaKey::key);
   return fmt::format("{}.{}{} = {}", root, is_of_bootstrap ? "" : "cluster.", key, value);
 }
 
@@ -146,7 +146,7 @@ std::vector<Change> changes_to(const Parameters& to, const Settings& from) {
     };
     // A key that has no effect now would act once the resolver or the strategy is on.
     const bool wakes_up =
-        known.kind != ValueKind::word && std::ranges::count(from.no_effect, known.key, &KeyNote::key) > 0 &&
+        known.kind != ValueKind::word && std::ranges::contains(from.no_effect, known.key, &KeyNote::key) &&
         to.has_resolver() && (known.key.starts_with(of_strategy) || std::ranges::count(known.key, '.') == 1);
     if (wakes_up) changes.push_back({std::string(known.key), hocon_text(value(to))});
     else if (value(to) != value(now))

@@ -24,7 +24,7 @@ constexpr Text kOutOfStep{"the output of CONFIG GET must have a key in this line
 /// A copy from a terminal has the prompt, the command and the warning of `redis-cli -a` around the output.
 bool is_around_output(std::string_view line) {
   return line.empty() || line.starts_with('#') || line.starts_with("Warning:") || line.ends_with('>') ||
-         line.ends_with('$') || lower_case(line).find("config get") != std::string::npos;
+         line.ends_with('$') || lower_case(line).contains("config get");
 }
 
 bool is_printed_key(std::string_view line) {

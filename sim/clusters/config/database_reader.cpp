@@ -38,7 +38,7 @@ constexpr std::pair<std::string_view, std::string_view> kOtherSpellings[] = {
     {"sentinel.known-slave", "sentinel.known-replica"}};
 
 bool is_one_of(std::string_view word, std::initializer_list<std::string_view> words) {
-  return std::ranges::count(words, word) > 0;
+  return std::ranges::contains(words, word);
 }
 
 /// Throws BadInput, which does not quote the value.
@@ -162,7 +162,7 @@ void DatabaseEntries::note_other(const Lookup& lookup, const Entry& entry) {
   const bool is_new = bearing == Bearing::unknown && entry.is_printed && meant.empty() &&
                       !is_about_failover(lookup.section, lookup.key);
   if ((bearing != Bearing::unknown || is_new) &&
-      std::ranges::count(settings.not_modelled, lookup.listed_as, &KeyNote::key) == 0)
+      !std::ranges::contains(settings.not_modelled, lookup.listed_as, &KeyNote::key))
     settings.not_modelled.push_back({is_plain_key(lookup.listed_as) ? lookup.listed_as : "…", entry.origin,
                                      "", is_new ? say(kNewKey) : UserText{}});
   if (bearing == Bearing::slight || is_new) return;

@@ -68,7 +68,7 @@ bool is_patroni_json(std::string_view text) {
                                           "/postgresql/use_slots",
                                           "/postgresql/parameters"};
   const bool has_key = std::ranges::any_of(kPlaces, [&](std::string_view place) {
-    return text.find(fmt::format("\"{}\"", place.substr(place.rfind('/') + 1))) != std::string_view::npos;
+    return text.contains(fmt::format("\"{}\"", place.substr(place.rfind('/') + 1)));
   });
   Problems ignored;
   const auto tree = has_key ? read_json(text, "", ignored) : std::nullopt;
@@ -111,7 +111,7 @@ std::optional<Family> database_of(const SourceFile& file) {
   for (const auto& [key, family] : kTellingKeys)
     if (const std::filesystem::path name = lower_case(file.path);
         !found && name.stem() == key && (family == Family::patroni) != (name.extension() == ".conf") &&
-        file.text.find('{') == std::string::npos)
+        !file.text.contains('{'))
       found = family;
   return !found && has_only_dynamic_keys(file.text) ? Family::patroni : found;
 }
@@ -121,7 +121,7 @@ bool is_around_settings(const DatabaseFile& file) try {
   const std::vector<YamlValue> values = read_yaml(file.source);
   // An unclosed quote can hide the keys from the parser. Patroni's reader reports that.
   const bool has_top_key = std::ranges::any_of(database_keys(), [&](const DatabaseKey& key) {
-    return file.source.text.find(fmt::format("\n{}:", key.key)) != std::string::npos;
+    return file.source.text.contains(fmt::format("\n{}:", key.key));
   });
   return file.family != Family::patroni || !(has_patroni_section(values) || has_top_key);
 } catch (const BadInput&) {
@@ -134,7 +134,7 @@ std::optional<Family> database_named_in(std::string_view text) {
       {"sentinel", Family::redis},  {"redis", Family::redis},   {"valkey", Family::redis},
       {"postgres", Family::patroni}};
   const std::string lower = lower_case(text);
-  const auto has = [&](std::string_view name) { return lower.find(name) != std::string::npos; };
+  const auto has = [&](std::string_view name) { return lower.contains(name); };
   if (has("akka") || has("pekko")) return {};
   for (const auto& [name, family] : kNames)
     if (has(name)) return family;

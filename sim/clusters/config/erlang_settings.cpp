@@ -99,7 +99,7 @@ class ErlangReader {
     file_ = file.path;
     is_runtime_file_ =
         format == Format::elixir && std::filesystem::path(file.path).filename() == "runtime.exs";
-    is_rabbit = is_rabbit || format == Format::rabbitmq || file.text.find("RABBITMQ_") != std::string::npos;
+    is_rabbit = is_rabbit || format == Format::rabbitmq || file.text.contains("RABBITMQ_");
     if (format != Format::erlang_terms) return read_tokens(tokens_of(file, format), format);
     for (const Term& list : read_terms(file))
       for (const Term& item : list.items) {
@@ -170,7 +170,7 @@ class ErlangReader {
       return settings_.no_effect.push_back(
           {std::string(key.text), {file_, key.line}, "", say(kTooLateForKernel, printable(key.text))});
     const Bearing bearing = bearing_of(Section::kernel, key.text, "?");
-    if (bearing >= Bearing::decisive && std::ranges::count(kErlangKeys, key.text, &ErlangKey::key) == 0)
+    if (bearing >= Bearing::decisive && !std::ranges::contains(kErlangKeys, key.text, &ErlangKey::key))
       settings_.add_doubtful(std::string(key.text), {file_, key.line},
                              say(bearing == Bearing::unknown ? kUnknownKey : kDecisiveKey));
   }
@@ -200,13 +200,13 @@ class ErlangReader {
   void read_key(std::string_view application, const Token& key, std::string_view value) {
     const std::string_view word = key.text;
     const Origin origin{file_, key.line};
-    if (std::ranges::count(kUnmodelledKeys, word) > 0)
+    if (std::ranges::contains(kUnmodelledKeys, word))
       note_unmodelled(
           {std::string(word), origin, "", say(word == kUnmodelledKeys[0] ? kOnlyConnections : kDecisiveKey)});
     if (const auto* known = std::ranges::find(kErlangKeys, word, &ErlangKey::key);
         known != std::end(kErlangKeys) && (is_flag(word) || application == "kernel"))
       take(*known, std::string(value), origin);
-    else if (std::ranges::count(kErlangKeys, is_flag(word) ? application : word, &ErlangKey::key) > 0)
+    else if (std::ranges::contains(kErlangKeys, is_flag(word) ? application : word, &ErlangKey::key))
       settings_.no_effect.push_back({std::string(word), origin, "", say(kOutsideKernel)});
     else if (application == "kernel") note_misspelling(word, origin);
   }
@@ -240,7 +240,7 @@ class ErlangReader {
                                   value->find_first_not_of('0') == std::string::npos))
       refuse_at(origin, say(kNotACount, known.key));
     if (!known.choices.empty() &&
-        fmt::format("{} ", known.choices).find(" " + *value + " ") == std::string::npos)
+        !fmt::format("{} ", known.choices).contains(" " + *value + " "))
       refuse_at(origin, say(kNotAChoice, known.key, known.choices));
     if (const auto parameter = std::ranges::find(settings_.read, "connect_all", &KeyNote::key);
         known.key == "-connect_all" && parameter != settings_.read.end()) {

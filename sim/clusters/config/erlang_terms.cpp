@@ -38,7 +38,7 @@ class TermReader {
 
  private:
   bool is_at(std::string_view signs) const {
-    return !rest_.empty() && signs.find(rest_[0]) != std::string_view::npos;
+    return !rest_.empty() && signs.contains(rest_[0]);
   }
 
   std::string_view take(std::size_t bytes) {

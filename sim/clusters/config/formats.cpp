@@ -76,7 +76,7 @@ Format format_of_lines(const SourceFile& file, const Statements& all) {
 
 Format format_by_name(const std::string& path) {
   const std::string name = std::filesystem::path(path).filename().string();
-  if (name.find(".args") != std::string::npos) return Format::erlang_flags;
+  if (name.contains(".args")) return Format::erlang_flags;
   if (name.ends_with(".exs")) return Format::elixir;
   return name == "rabbitmq.conf" || name == "rabbitmq-env.conf" ? Format::rabbitmq : Format::unknown;
 }
@@ -168,7 +168,7 @@ std::vector<std::pair<std::string, std::string>> variables_in(std::string_view t
 std::vector<std::string> roots_in(const Hocon& settings) {
   std::vector<std::string> roots;
   for (const auto& [key, member] : settings.members) {
-    if (member.kind != Hocon::Kind::object || key.find('.') != std::string::npos) continue;
+    if (member.kind != Hocon::Kind::object || key.contains('.')) continue;
     if (key == "akka" || key == "pekko") roots.push_back(key);
     else
       for (std::string& inner : roots_in(member)) roots.push_back(inner.insert(0, key + "."));

@@ -67,7 +67,7 @@ class HoconResolver {
       if (own.compare(0, common, path, 0, common) != 0 || (path.empty() && own[0] == kUnnamed)) continue;
       const Request request{r, path.substr(common)};
       // A cycle looks back at the earlier value.
-      if (std::ranges::count(open_, request) > 0) continue;
+      if (std::ranges::contains(open_, request)) continue;
       open_.push_back(request);
       const std::string_view below = std::string_view(own).substr(common);
       const std::size_t levels = 1 + static_cast<std::size_t>(std::ranges::count(below, kKeyEnd));
@@ -201,7 +201,7 @@ std::optional<Duration> hocon_duration(std::string_view text) {
   std::string unit(text);
   std::erase_if(unit, [](char c) { return c == ' ' || c == '\t'; });
   for (const auto& [names, factor] : kUnits)
-    if (names.find(" " + unit + " ") != std::string_view::npos && number >= 0 && number * factor < kCentury)
+    if (names.contains(" " + unit + " ") && number >= 0 && number * factor < kCentury)
       return Duration{std::llround(number * factor)};
   return {};
 }

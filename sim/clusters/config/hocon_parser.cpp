@@ -67,7 +67,7 @@ class HoconParser {
     // Typesafe Config goes by the extension too, but properties have no blocks.
     has_properties_ = file.syntax == SourceFile::Syntax::properties ||
                       (file.syntax == SourceFile::Syntax::by_extension &&
-                       file.path.ends_with(".properties") && text_.find("{\n") == std::string::npos);
+                       file.path.ends_with(".properties") && !text_.contains("{\n"));
   }
 
   void parse() {
@@ -136,7 +136,7 @@ class HoconParser {
       return rest_[end] == '+' && end > 1 && is_digit(rest_[end - 2]) && lower_case(rest_[end - 1]) == 'e';
     };
     while (end < rest_.size() && space_at(end) == 0 && rest_.substr(end, 2) != "//" &&
-           (kForbidden.find(rest_[end]) == std::string_view::npos || is_exponent()))
+           (!kForbidden.contains(rest_[end]) || is_exponent()))
       ++end;
     return take(end);
   }
@@ -153,7 +153,7 @@ class HoconParser {
     while (end < rest_.size() && rest_[end] != '"' && rest_[end] != '\n') end += rest_[end] == '\\' ? 2U : 1U;
     if (end >= rest_.size() || rest_[end] != '"') refuse_at(here_, say(kNeverClosed, '"'));
     const std::string_view text = take(end + 1);
-    if (text.find('\\') == std::string_view::npos) return std::string(text.substr(1, end - 1));
+    if (!text.contains('\\')) return std::string(text.substr(1, end - 1));
     Problems with_secrets;
     const auto json = read_json(text, "", with_secrets);
     if (!json || with_secrets.has_errors()) refuse_at(here_, say(kBadEscape), say(kBadEscapeHint));
@@ -301,7 +301,7 @@ class HoconParser {
     ++all_.includes;
     check_limits();
     if (opening.ends_with("classpath(") && name.starts_with('/')) name.erase(0, 1);
-    if (opening.ends_with("url(") || name.find("://") != std::string::npos)
+    if (opening.ends_with("url(") || name.contains("://"))
       all_.warnings.add(warning_at(here_, say(kIncludeUrl)));
     else if (!include_file(name, parent))
       all_.warnings.add(warning_at(here_, say(kIncludeMissing, shown(name, 80)), say(kIncludeMissingHint)));
@@ -317,7 +317,7 @@ class HoconParser {
             (std::filesystem::path(beside).parent_path() / (name + ending)).lexically_normal().string();
         auto text = all_.options.load && !(is_found && *ending == 0) ? all_.options.load(file) : std::nullopt;
         if (!text) continue;
-        if (std::ranges::count(all_.open_files, file) > 0)
+        if (std::ranges::contains(all_.open_files, file))
           refuse_at(here_, say(kIncludeCycle, shown(name, 80)));
         HoconParser({file, std::move(*text)}, parent, all_).parse();
         is_found = true;

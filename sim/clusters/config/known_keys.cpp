@@ -277,7 +277,7 @@ Bearing bearing_of(Section section, std::string_view key, std::string_view value
   const OtherKeyLists& lists = kOtherKeyLists[static_cast<std::size_t>(section)];
   if (is_unusual(slight) || fits_any(key, lists.slight)) return Bearing::slight;
   // The parameters of PostgreSQL's extensions have a dot.
-  if (section == Section::postgres && key.find('.') != std::string_view::npos) return Bearing::none;
+  if (section == Section::postgres && key.contains('.')) return Bearing::none;
   const bool is_known = decisive != nullptr || slight != nullptr || fits_any(key, lists.without_bearing);
   return is_known ? Bearing::none : Bearing::unknown;
 }

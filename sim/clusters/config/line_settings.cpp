@@ -84,7 +84,7 @@ bool includes_file(const std::vector<std::string>& words, const std::filesystem:
   const std::filesystem::path named = words[0] == "include_dir" ? words[1] + "/*.conf" : words[1];
   const std::string name = named.filename().string();
   return fits_pattern(file.filename().string(), name) &&
-         (name.find('*') == std::string::npos ||
+         (!name.contains('*') ||
           named.parent_path().filename() == file.parent_path().filename());
 }
 
@@ -246,7 +246,7 @@ class RedisReader {
     constexpr std::string_view kGlobal[] = {"announce-ip",           "announce-port", "announce-hostnames",
                                             "resolve-hostnames",     "myid",          "current-epoch",
                                             "deny-scripts-reconfig", "sentinel-user", "sentinel-pass"};
-    return std::ranges::count(kGlobal, directive) > 0;
+    return std::ranges::contains(kGlobal, directive);
   }
 
   /// Without a line `sentinel monitor`, the first modelled line names the primary. Throws BadInput.
@@ -258,11 +258,11 @@ class RedisReader {
         const std::vector<std::string> words = conf_words(line.text);
         const std::string directive = words[0] == "sentinel" ? lower_case(words[1]) : "";
         if ((needs_monitor ? directive == "monitor" : names.empty() && entries_.is_modelled(directive)) &&
-            names.size() < kMostIncludes && std::ranges::count(names, words[2]) == 0)
+            names.size() < kMostIncludes && !std::ranges::contains(names, words[2]))
           names.push_back(words[2]);
       }
     const std::string& wanted = request_.primary;
-    if (!wanted.empty() && std::ranges::count(names, wanted) == 0)
+    if (!wanted.empty() && !std::ranges::contains(names, wanted))
       throw request_.names.error(Field::primary, say(kNoSuchPrimary, shown(wanted)),
                                  say(names.empty() ? kNameSentinel : kPrimariesAre,
                                      printable(fmt::to_string(fmt::join(names, ", ")))));
@@ -288,7 +288,7 @@ class RedisReader {
     const std::string directive = lower_case(words[1]), key = directive == "monitor" ? "quorum" : directive;
     const bool is_modelled = key == "quorum" || key == "down-after-milliseconds" ||
                              key == "failover-timeout" || key == "parallel-syncs";
-    if (!is_global(directive) && std::ranges::count(settings.other_primaries, words[2]) > 0) return;
+    if (!is_global(directive) && std::ranges::contains(settings.other_primaries, words[2])) return;
     if (is_modelled && words[2] != settings.root) {
       settings.warnings.add(warning_at(line.entry.origin, say(kUnmonitored)));
       return settings.add_unread(directive, line.entry.origin, say(kUnmonitored));

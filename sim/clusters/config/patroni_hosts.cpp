@@ -61,7 +61,7 @@ std::size_t PatroniHosts::admitted_by(const Member& member, const std::vector<Ad
   };
   if (!own || !std::ranges::all_of(servers, is_passed)) return 0;
   const bool has_own_network = has_entry([&](const std::string& entry) {
-    return entry.find('/') != std::string::npos && !entry.ends_with("/32") && !entry.ends_with("/128") &&
+    return entry.contains('/') && !entry.ends_with("/32") && !entry.ends_with("/128") &&
            has_host(entry, own->host);
   });
   // The hosts of etcd are those of the other servers if this server has one of them.

@@ -189,7 +189,7 @@ class PatroniReader {
     bool is_printed() const {
       const std::string& text = source->text;
       const auto top_key = [](const YamlValue& one) { return one.path.substr(0, one.path.find('.', 1)); };
-      return is_dynamic() && !text.starts_with('#') && text.find("\n#") == std::string::npos &&
+      return is_dynamic() && !text.starts_with('#') && !text.contains("\n#") &&
              (text.find_first_not_of(" \n") == text.find('{') || std::ranges::is_sorted(values, {}, top_key));
     }
     /// A user tries a change by naming a file with only those keys before the others.
@@ -202,7 +202,7 @@ class PatroniReader {
   /// Throws BadInput.
   static std::vector<YamlValue> values_of(const SourceFile& file) {
     const bool is_template =
-        file.text.find("{{") != std::string::npos || file.text.find("{%") != std::string::npos;
+        file.text.contains("{{") || file.text.contains("{%");
     const auto refuse_template = [&] {
       if (is_template) refuse_at({file.path}, say(kWrapperUnread), live_settings_hint(Family::patroni));
     };
@@ -258,7 +258,7 @@ class PatroniReader {
       } else if (misplaced && is_for_patroni) {
         const bool needs_store = is_local && misplaced->place != KeyPlace::local_file &&
                                  (is_bootstrap || misplaced->place == KeyPlace::store);
-        if (std::ranges::count(entries_.settings.no_effect, misplaced->key, &KeyNote::key) == 0)
+        if (!std::ranges::contains(entries_.settings.no_effect, misplaced->key, &KeyNote::key))
           ignore(misplaced->key, origin,
                  say(kRightKey, std::string(needs_store ? kBootstrapped : "") + misplaced->right));
       } else if (misplaced && !misplaced->has_bearing) {

@@ -80,7 +80,7 @@ std::vector<std::string> entries_of(std::string_view list, const std::vector<Gap
   while (!list.empty()) {
     const std::string_view form = take_line(list);
     for (const Gaps& gaps : keys)
-      if (std::string entry = with_gaps_filled(form, gaps); std::ranges::count(entries, entry) == 0)
+      if (std::string entry = with_gaps_filled(form, gaps); !std::ranges::contains(entries, entry))
         entries.push_back(std::move(entry));
   }
   return entries;

@@ -65,7 +65,7 @@ double Parameters::number(std::string_view parameter) const {
 bool is_plain_key(std::string_view key) {
   constexpr std::size_t kLongestKey = 100;
   return key.size() <= kLongestKey && std::ranges::all_of(key, [](char c) {
-           return is_letter(c) || is_digit(c) || std::string_view("-_.*+").find(c) != std::string_view::npos;
+           return is_letter(c) || is_digit(c) || std::string_view("-_.*+").contains(c);
          });
 }
 
@@ -88,7 +88,7 @@ void Settings::add_doubtful(const std::string& key, const Origin& origin, UserTe
 std::vector<std::string> Settings::doubtful_keys() const {
   std::vector<std::string> keys;
   for (const UnreadNote& note : unread)
-    if (note.may_be_harmless && std::ranges::count(keys, std::get<std::string>(note.part)) == 0)
+    if (note.may_be_harmless && !std::ranges::contains(keys, std::get<std::string>(note.part)))
       keys.push_back(std::get<std::string>(note.part));
   return keys;
 }

@@ -47,7 +47,7 @@ std::int64_t keys_from(const FileNote& file, const Settings& settings) {
 std::vector<FileNote> files_of(const Settings& settings) {
   std::vector<FileNote> files = settings.files;
   for (const KeyNote& note : settings.read)
-    if (std::ranges::count(files, note.origin.file, &FileNote::path) == 0)
+    if (!std::ranges::contains(files, note.origin.file, &FileNote::path))
       files.push_back({note.origin.file, {"included", "incluido"}});
   return files;
 }
@@ -78,7 +78,7 @@ KeyLists key_lists(const Settings& settings, Language language) {
   // The text lists a key only once.
   std::vector<KeyNote> not_modelled = settings.not_modelled;
   std::erase_if(not_modelled, [&](const KeyNote& note) {
-    return std::ranges::count(settings.unread, UnreadNote::Part{note.key}, &UnreadNote::part) > 0;
+    return std::ranges::contains(settings.unread, UnreadNote::Part{note.key}, &UnreadNote::part);
   });
   for (const KeyList& list : lists_of(settings, std::move(not_modelled))) {
     std::vector<std::string> items;

@@ -121,7 +121,7 @@ SourceFile load_named(const std::string& path) {
 }
 
 bool includes_text(std::string_view text, std::string_view part) {
-  return text.find(part) != std::string_view::npos;
+  return text.contains(part);
 }
 
 bool is_cluster_key(std::string_view key) {
@@ -313,7 +313,7 @@ class SourceLoader {
       if (!value.is_copy) refuse_unread(value, file.path);
       if (value.path.starts_with(".spring.")) spring_file_ = file.path;
       if (const UserText name = add_value(value, file);
-          !name.empty() && std::ranges::count(found, value.key) == 0) {
+          !name.empty() && !std::ranges::contains(found, value.key)) {
         found.push_back(value.key);
         names = say(kInsideKey, names, names.empty() ? "" : ", ", name, value.key);
       }

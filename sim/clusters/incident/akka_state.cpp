@@ -214,7 +214,7 @@ class MemberTracker {
     // A log that began earlier without a start belongs to a member of an older cluster.
     constexpr Kind kStarts[] = {Kind::starts, Kind::resolver_starts, Kind::founds, Kind::welcomed};
     for (const auto& [node, kind] : first_kinds_)
-      if (!lives_.contains(node) && std::ranges::count(kStarts, kind) == 0 &&
+      if (!lives_.contains(node) && !std::ranges::contains(kStarts, kind) &&
           last_line_of(logs_.nodes[node.index()], event.time - kClockError))
         admit(node, original_group(), kNever);
     admit(event.node, new_cluster(event), event.time).last_event = event.time;

@@ -57,8 +57,8 @@ Json akka_layers(const ScenarioWriter& writer, const Incident& incident, const M
     membership.add("monitored-by-nr-of-members", incident.system->logs.most_fully_watched - 1);
   // Not every version and transport sends the notice.
   if (!model.parameters.values.contains(kQuarantineNotice) &&
-      std::ranges::count(incident.events, Decision::down_self_quarantined_by_remote,
-                         &logs::Event::decision) == 0)
+      !std::ranges::contains(incident.events, Decision::down_self_quarantined_by_remote,
+                         &logs::Event::decision))
     membership.add("quarantine-notice", false);
   return layers;
 }
@@ -78,7 +78,7 @@ std::vector<OtherSettings> other_akka_settings(const Incident& incident, const M
       all.push_back(std::move(other));
   for (const config::Parameters& reset : config::single_resets(own, incident.members.size()))
     if (reset.of_strategy != own.of_strategy) all.push_back({reset});
-  if (own.has_resolver() && std::ranges::count(incident.seen, Decision::down_all, &Observation::decision) > 0)
+  if (own.has_resolver() && std::ranges::contains(incident.seen, Decision::down_all, &Observation::decision))
     all.push_back({config::with_value(own, "split-brain.down-all-when-unstable", "off")});
   all.push_back({config::with_strategy(own, "keep-majority")});
   all.push_back({config::with_strategy(own, "lease-majority"), say(kNeedsLease)});

@@ -105,8 +105,8 @@ UserText downing_of_all(const std::vector<logs::Event>& events, const logs::Logs
   if (decision == events.end()) return {};
   const bool have_reported = std::ranges::all_of(decision->indirect, [&](NodeId node) {
     using Record = std::pair<NodeId, NodeId>;
-    return std::ranges::count(decision->records, node, &Record::first) > 0 &&
-           std::ranges::count(decision->records, node, &Record::second) > 0;
+    return std::ranges::contains(decision->records, node, &Record::first) &&
+           std::ranges::contains(decision->records, node, &Record::second);
   });
   return say(kDownedAllInstead, logs::nodes_text({decision->node}, names_in(logs)),
              logs::nodes_text(decision->indirect, names_in(logs)),

@@ -253,7 +253,7 @@ Fit compare(const Run& run, const Incident& incident, const Model& model, const 
   // In an excerpt, missing lines only order the ties.
   fit.cost += incident.is_excerpt ? std::min(unlogged / 8, 0.5) : unlogged;
   for (const Fault& fault : faults)
-    if (std::ranges::count(incident.logged, fault) == 0)
+    if (!std::ranges::contains(incident.logged, fault))
       std::ranges::copy(contradictions(fault, incident, model), std::back_inserter(fit.against));
   std::ranges::copy(unexplained_refusals(faults, incident, model), std::back_inserter(fit.against));
   fit.cost += kCostOfContradiction * static_cast<double>(fit.against.size());

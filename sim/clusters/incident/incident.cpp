@@ -18,7 +18,7 @@ using logs::Event;
 
 constexpr double kLongestShutdown = 60;  // seconds
 
-bool is_among(Kind kind, std::initializer_list<Kind> kinds) { return std::ranges::count(kinds, kind) > 0; }
+bool is_among(Kind kind, std::initializer_list<Kind> kinds) { return std::ranges::contains(kinds, kind); }
 
 /// The usual seconds from the start of a planned leave to each of its lines.
 constexpr std::pair<Kind, double> kLeaveDelays[] = {{Kind::leaving, 0},
@@ -265,7 +265,7 @@ void sift(std::vector<Observation>& observations) {
   }
 }
 
-bool Incident::has(Kind kind) const { return std::ranges::count(events, kind, &Event::kind) > 0; }
+bool Incident::has(Kind kind) const { return std::ranges::contains(events, kind, &Event::kind); }
 
 bool Incident::watches_all() const { return members.size() <= system->logs.most_fully_watched; }
 

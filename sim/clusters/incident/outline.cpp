@@ -40,7 +40,7 @@ constexpr Kind kConnectionKinds[] = {Kind::refused, Kind::reset, Kind::link_fail
                                      Kind::quarantines};
 
 std::vector<Kind> kinds_to_show(const std::vector<logs::Event>& events, bool needs_connections) {
-  const auto has = [&](Kind kind) { return std::ranges::count(events, kind, &logs::Event::kind) > 0; };
+  const auto has = [&](Kind kind) { return std::ranges::contains(events, kind, &logs::Event::kind); };
   std::vector<Kind> kinds;
   if (needs_connections) std::ranges::copy(kConnectionKinds, std::back_inserter(kinds));
   std::ranges::copy(kKeyKinds, std::back_inserter(kinds));
@@ -154,7 +154,7 @@ std::vector<TimelineRow> key_events(const std::vector<logs::Event>& events, cons
   std::ranges::copy_if(events, std::back_inserter(decisions),
                        [](const logs::Event& e) { return e.kind == Kind::decision && e.peers.size() > 1; });
   std::ranges::copy_if(events, std::back_inserter(chosen), [&](const logs::Event& e) {
-    return std::ranges::count(kinds, e.kind) > 0 && !is_effect_of_shutdown(e, decisions);
+    return std::ranges::contains(kinds, e.kind) && !is_effect_of_shutdown(e, decisions);
   });
   if (naming.names.size() > system_of(logs).logs.most_fully_watched) join_rounds(chosen, naming.sides);
   std::vector<TimelineRow> rows = timeline_of(chosen, logs, naming, true);

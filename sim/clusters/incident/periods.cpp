@@ -36,7 +36,7 @@ bool is_trouble(const logs::Event& event) {
                                 Kind::partial_partition,
                                 Kind::minority,
                                 Kind::autoheal};
-  return std::ranges::count(kTroubles, event.kind) > 0 || logs::is_lost_connection(event.kind) ||
+  return std::ranges::contains(kTroubles, event.kind) || logs::is_lost_connection(event.kind) ||
          !event.records.empty();
 }
 
@@ -105,7 +105,7 @@ std::vector<Period> troubled_periods(const std::vector<logs::Event>& events) {
   Health health;
   for (const logs::Event& event : events) {
     if (!event.has_time || logs::is_beside_cluster(event.kind)) continue;
-    const double patience = std::ranges::count(kLateKinds, event.kind) > 0 ? kLongestIncident : kQuietBetween;
+    const double patience = std::ranges::contains(kLateKinds, event.kind) ? kLongestIncident : kQuietBetween;
     const double calm = periods.empty() ? patience : event.onset() - periods.back().until;
     if (calm < patience && !health.begins_incident(event, calm)) {
       periods.back() = {std::min(periods.back().from, event.onset()), event.time};

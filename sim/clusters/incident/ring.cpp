@@ -23,7 +23,7 @@ RingMatcher::RingMatcher(const Incident& incident, const Model& model, const Fau
 bool RingMatcher::decides(const Observation& observation) const {
   // While gossip spreads, each member that misses the lower addresses acts as a leader.
   constexpr Kind kRandomWriters[] = {Kind::unreachable, Kind::reachable, Kind::decision, Kind::removes};
-  return !roles_.empty() && std::ranges::count(kRandomWriters, observation.kind) > 0;
+  return !roles_.empty() && std::ranges::contains(kRandomWriters, observation.kind);
 }
 
 bool RingMatcher::are_alike(const Observation& line, const Observation& event) const {

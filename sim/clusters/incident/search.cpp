@@ -107,7 +107,7 @@ class BeamSearch {
           .host;
     };
     return fault.is_cut() && std::ranges::any_of(fault.these, [&](NodeId one) {
-             return !host_of(one).empty() && std::ranges::count(fault.those, host_of(one), host_of) > 0;
+             return !host_of(one).empty() && std::ranges::contains(fault.those, host_of(one), host_of);
            });
   }
 

@@ -104,7 +104,7 @@ class SeriesReader {
     const Wave first = wave;
     std::ranges::copy_if(later, std::back_inserter(wave), [&](const Observation& o) {
       return o.time < first.front().time + kRingRounds * model_.detection() &&
-             std::ranges::count(first, o.node, &Observation::node) > 0 && !falls_silent(o.peer, o.time);
+             std::ranges::contains(first, o.node, &Observation::node) && !falls_silent(o.peer, o.time);
     });
     return wave;
   }

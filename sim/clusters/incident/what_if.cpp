@@ -28,7 +28,7 @@ double longest_span(const std::vector<Hypothesis>& ties) {
 std::vector<OtherSettings> settings_to_try(const Incident& incident, const Model& model, double longest) {
   std::vector<OtherSettings> all{{model.parameters}};
   for (OtherSettings& other : incident.system->other_settings(incident, model, longest))
-    if (std::ranges::count(all, other.parameters, &OtherSettings::parameters) == 0)
+    if (!std::ranges::contains(all, other.parameters, &OtherSettings::parameters))
       all.push_back(std::move(other));
   return all;
 }

@@ -195,7 +195,7 @@ std::vector<std::string> ReplayWording::hints() const {
     if (fitting == 1 && kind == FaultKind::leave) all.push_back(in(kOnlyLeaves));
   }
   if (replay_.finding == Finding::too_little &&
-      std::ranges::count(replay_.timeline, logs::kind_key(Kind::cannot_connect), &TimelineRow::kind) > 0)
+      std::ranges::contains(replay_.timeline, logs::kind_key(Kind::cannot_connect), &TimelineRow::kind))
     all.push_back(in(kSilentKill));
   for (const UserText& gap : replay_.gaps) all.push_back(gap.in(language_));
   if (replay_.finding == Finding::nothing_fits)

@@ -47,7 +47,7 @@ bool is_log_file(const std::string& path) {
 /// An archive is not unpacked to find out whether it has logs.
 bool may_have_logs(const std::string& path) {
   constexpr std::string_view kPacked[] = {".gz", ".tgz", ".tar", ".zip", ".bz2", ".xz", ".zst"};
-  return std::ranges::count(kPacked, std::filesystem::path(path).extension().string()) > 0 ||
+  return std::ranges::contains(kPacked, std::filesystem::path(path).extension().string()) ||
          is_log_file(path);
 }
 
@@ -88,7 +88,7 @@ config::Settings reviewed_settings(const std::vector<std::string>& paths, config
   config::Settings settings = config::read_settings(reader);
   const std::vector<std::string> in_order = std::exchange(reader.paths, settings_files(paths, true));
   // Standard input can be read only once.
-  if (reader.paths == in_order || std::ranges::count(paths, "-") > 0 ||
+  if (reader.paths == in_order || std::ranges::contains(paths, "-") ||
       config::read_settings(reader).parameters == settings.parameters)
     return settings;
   const config::Origin folder{

@@ -27,7 +27,7 @@ std::vector<std::string> keys_in(std::string_view list) {
 template <class Page>
 Page without_form(Page page, const PageUse& use) {
   std::erase_if(page.fields, [&](const clusters::ReportField& field) {
-    return std::ranges::count(use.form, field.key, config::key_of) > 0;
+    return std::ranges::contains(use.form, field.key, config::key_of);
   });
   return page;
 }

@@ -26,18 +26,18 @@ constexpr std::pair<Kind, Kind> kConsequences[] = {
 
 bool is_anchor(const Event& event) {
   return event.has_time && event.node != kNobody &&
-         (std::ranges::count(kShared, event.kind) > 0 ||
+         (std::ranges::contains(kShared, event.kind) ||
           std::ranges::any_of(kConsequences, [&](const auto& pair) {
             return pair.first == event.kind || pair.second == event.kind;
           }));
 }
 
 bool belong_together(const Event& a, const Event& b) {
-  if (a.kind == b.kind && std::ranges::count(kShared, a.kind) > 0)
+  if (a.kind == b.kind && std::ranges::contains(kShared, a.kind))
     return contains(b.peers, a.peers.front()) || (contains(a.peers, b.node) && contains(b.peers, a.node));
   const auto causes = [](const Event& first, const Event& second) {
     return contains(first.peers, second.node) &&
-           std::ranges::count(kConsequences, std::pair(first.kind, second.kind)) > 0;
+           std::ranges::contains(kConsequences, std::pair(first.kind, second.kind));
   };
   const auto reports = [](const Event& first, const Event& second) {
     return first.kind == Kind::timeout && second.kind == Kind::expels && first.peers == second.peers;

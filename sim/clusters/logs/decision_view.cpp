@@ -82,7 +82,7 @@ std::vector<LoggedDecision> logged_decisions(const config::SourceFile& file) {
     const bool is_forced = event.decision == Decision::down_self_quarantined_by_remote;
     refusal = say(is_forced ? kNoStrategyDecides : kViewMissing, event_text(event, {event.node}, names));
     if (is_forced || event.members.empty() || event.records.empty()) continue;
-    if (event.node != kNobody && std::ranges::count(event.members, event.node, &LoggedMember::node) == 0)
+    if (event.node != kNobody && !std::ranges::contains(event.members, event.node, &LoggedMember::node))
       continue;
     LoggedDecision one{view_of(event, logs), event_text(event, {event.node}, names)};
     if (std::ranges::none_of(

@@ -152,9 +152,9 @@ std::optional<JsonError> read_json_records(std::string_view head, const Blocks& 
   std::optional<JsonError> first_error;
   std::uint64_t skipped_line = 0;
   while (!bytes.is_at_end()) {
-    if (kCommentSigns.find(bytes.block.front()) != std::string_view::npos) skipped_line = bytes.line;
+    if (kCommentSigns.contains(bytes.block.front())) skipped_line = bytes.line;
     if (bytes.line == skipped_line ||
-        std::string_view(" \t\r\n,").find(bytes.block.front()) != std::string_view::npos) {
+        std::string_view(" \t\r\n,").contains(bytes.block.front())) {
       bytes.advance();
       continue;
     }

@@ -245,8 +245,8 @@ std::vector<MessageReader::Mention> MessageReader::mentions(std::string_view tex
     if (end == at + 1 || begin == at) continue;
     if (!of_erlang) {
       const std::string_view scheme = text.substr(0, begin).substr(begin - std::min<std::size_t>(begin, 16));
-      if (!scheme.ends_with("://") || scheme.find("kk") == std::string_view::npos) continue;
-      if (scheme.find("pekko") != std::string_view::npos) logs_.family = config::Family::pekko;
+      if (!scheme.ends_with("://") || !scheme.contains("kk")) continue;
+      if (scheme.contains("pekko")) logs_.family = config::Family::pekko;
       logs_.is_classic = logs_.is_classic || scheme.ends_with("tcp://");
       if (text.substr(end).starts_with(':') && leading_number(text.substr(end + 1)) > 0)
         end = std::min(text.find_first_not_of("0123456789", end + 1), text.size());
@@ -280,9 +280,9 @@ void MessageReader::read_view(std::string_view text, Event& event) {
   const std::vector<Mention> all = mentions(text, false);
   for (std::size_t i = 0; i < all.size(); ++i) {
     const std::string_view rest = all[i].rest;
-    if (i > 0 && all[i - 1].rest.find("->") != std::string_view::npos &&
-        (rest.find(": Unreachable") != std::string_view::npos ||
-         rest.find(": Terminated") != std::string_view::npos))
+    if (i > 0 && all[i - 1].rest.contains("->") &&
+        (rest.contains(": Unreachable") ||
+         rest.contains(": Terminated")))
       event.records.emplace_back(all[i - 1].node, all[i].node);
     const std::string_view named = behind(rest, "status =");
     const auto* const status = std::ranges::find(
@@ -290,7 +290,7 @@ void MessageReader::read_view(std::string_view text, Event& event) {
     if (status == std::end(kMemberStatuses)) continue;
     event.members.push_back({all[i].node, static_cast<MemberStatus>(status - std::begin(kMemberStatuses)),
                              leading_number(behind(rest, "upNumber="))});
-    if (rest.find("Uid=") != std::string_view::npos) logs_.family = config::Family::akka_net;
+    if (rest.contains("Uid=")) logs_.family = config::Family::akka_net;
   }
 }
 
@@ -304,7 +304,7 @@ void MessageReader::read_details(std::string_view text, Event& event) {
         insert(event.peers, one.node);
       for (const Mention& one : mentions(bracketed(behind(text, ", indirectly connected")), false))
         insert(event.indirect, one.node);
-      event.downs_itself = text.find("including myself") != std::string_view::npos;
+      event.downs_itself = text.contains("including myself");
       event.member_count = leading_number(behind(text, "unreachable of ["));
       [[fallthrough]];
     case Kind::unreachable:
@@ -325,8 +325,8 @@ void MessageReader::read_details(std::string_view text, Event& event) {
       return;
     case Kind::shards_wait: event.buffered = buffered_messages(text); return;
     case Kind::link_fails:
-      if (text.find("refused") != std::string_view::npos) event.kind = Kind::refused;
-      else if (text.find("onnection reset") != std::string_view::npos) event.kind = Kind::reset;
+      if (text.contains("refused")) event.kind = Kind::refused;
+      else if (text.contains("onnection reset")) event.kind = Kind::reset;
       return;
     default: return;
   }
@@ -337,16 +337,16 @@ std::optional<Event> MessageReader::read(std::string_view line, const KeyWords& 
   if (!message.kind) return {};
   Event event{*message.kind};
   const std::string_view text = line.substr(words.at);
-  if (event.kind == Kind::link_fails && text.find("failed") == std::string_view::npos &&
-      text.find("gated") == std::string_view::npos)
+  if (event.kind == Kind::link_fails && !text.contains("failed") &&
+      !text.contains("gated"))
     return {};
-  if (event.kind == Kind::up && text.find("[Up]") == std::string_view::npos) return {};
-  if (text.starts_with("Singleton actor") && text.find("] was terminated") == std::string_view::npos)
+  if (event.kind == Kind::up && !text.contains("[Up]")) return {};
+  if (text.starts_with("Singleton actor") && !text.contains("] was terminated"))
     return {};
   if (message.words == kDeadLetter && !is_lost_for_entity(line.substr(0, words.at))) return {};
   if (event.kind == Kind::shards_wait && buffered_messages(text) == 0) return {};
   std::vector<Mention> peers;
-  if (is_erlang(event.kind) && text.find("://") != std::string_view::npos) return {};
+  if (is_erlang(event.kind) && text.contains("://")) return {};
   if (message.peers == Peers::list) peers = mentions(bracketed(text), false);
   else if (message.peers == Peers::previous)
     peers = mentions(line.substr(0, words.at), is_erlang(event.kind));

@@ -47,7 +47,7 @@ bool is_usual_settings(const std::string& path) {
   constexpr std::string_view kUsualSettings[] = {"application.conf", "akka.conf",       "pekko.conf",
                                                  "akka.hocon",       "App.config",      "vm.args",
                                                  "sys.config",       "advanced.config", "rabbitmq.conf"};
-  return std::ranges::count(kUsualSettings, fs::path(path).filename().string()) > 0;
+  return std::ranges::contains(kUsualSettings, fs::path(path).filename().string());
 }
 
 /// Whether the text is JSON, but not one object in each line. Such lines can be mixed with plain ones.
@@ -88,7 +88,7 @@ bool is_cut_short(std::string_view line) {
 template <class Add>
 std::string cut_lines(std::string_view block, const Blocks& rest, Add add) {
   const char line_end =
-      block.find('\n') == std::string_view::npos && block.find('\r') != std::string_view::npos ? '\r' : '\n';
+      !block.contains('\n') && block.contains('\r') ? '\r' : '\n';
   std::string begun;
   for (; !block.empty(); block = rest()) {
     for (std::size_t end = block.find(line_end); end != std::string_view::npos; end = block.find(line_end)) {
@@ -125,7 +125,7 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
     splitter.add_record(record);
   };
   const auto add = [&](std::string_view line) {
-    if (++number > 1 && first_damaged == 0 && line.find('\0') != std::string_view::npos)
+    if (++number > 1 && first_damaged == 0 && line.contains('\0'))
       first_damaged = number;
     if (!header) {
       if (number <= kLastHeaderLine) header = csv_header(line);
@@ -135,7 +135,7 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
     const bool is_odd = std::ranges::count(line, '"') % 2 == 1;
     const bool goes_on =
         row.empty() ? is_odd && (line.starts_with('"') ||
-                                 line.find(std::string{header->separator, '"'}) != std::string_view::npos)
+                                 line.contains(std::string{header->separator, '"'}))
                     : !is_odd;
     if (row.empty()) first_of_row = number;
     row.append(line) += '\n';
@@ -168,7 +168,7 @@ std::optional<UnreadProduct> unread_product_in(std::string_view head) {
                                                                    {"raft.node: ", kEtcd},
                                                                    {"\"logger\":\"raft\"", kEtcd}};
   for (const auto& [words, product] : kSigns)
-    if (head.find(words) != std::string_view::npos) return product;
+    if (head.contains(words)) return product;
   return {};
 }
 

@@ -48,7 +48,7 @@ bool is_lower_name(std::string_view word) {
 bool is_level(std::string_view word) {
   constexpr std::string_view kLevels[] = {"trace", "debug",    "info",  "notice", "warn",  "warning",
                                           "error", "critical", "fatal", "stdout", "stderr"};
-  return std::ranges::count(kLevels, lower_case(word)) > 0;
+  return std::ranges::contains(kLevels, lower_case(word));
 }
 
 /// Both words lie in one line.
@@ -145,7 +145,7 @@ void LogRecord::offer(FieldRole role, std::string_view value) {
   // A date with a time is one under any name.
   if ((role.part == Part::other || role.part == Part::date) && (*this)[Part::time].empty() &&
       value.size() <= kLongestTime &&
-      record_timestamp(role.part == Part::date || value.find(':') != std::string_view::npos ? value : "", "")
+      record_timestamp(role.part == Part::date || value.contains(':') ? value : "", "")
           .value_or(Timestamp{})
           .day)
     role = {Part::time, 1};
@@ -218,12 +218,12 @@ std::string_view collector_prefix(std::string_view line) {
   if (rest.starts_with('{') && !rest.starts_with("{\""))
     return labelled_source(rest.substr(0, rest.find('}')));
   if (first.size() > 18 && first[10] == 'T' && is_digit(first[0])) return source_after_time(first, rest);
-  if (first.find('=') != std::string_view::npos) return labelled_source(line);
+  if (first.contains('=')) return labelled_source(line);
   // Docker Compose and Swarm
   if (rest.starts_with('|') && is_lower_name(first.substr(0, 1))) return first;
   // stern: "pod container"
   const std::string_view second = take_word(rest);
-  return is_lower_name(first) && first.find('-') != std::string_view::npos && is_lower_name(second) &&
+  return is_lower_name(first) && first.contains('-') && is_lower_name(second) &&
                  !is_level(second)
              ? from_to(first, second)
              : std::string_view{};

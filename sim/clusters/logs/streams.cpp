@@ -48,8 +48,8 @@ std::string with_plain_spaces(std::string_view line) {
 
 /// The result may lie in `storage`.
 std::string_view plain_line(std::string_view line, std::string& storage) {
-  if (line.find('\x1b') != std::string_view::npos) line = storage = without_colours(line);
-  if (line.find(kNoBreakSpace) != std::string_view::npos) line = storage = with_plain_spaces(line);
+  if (line.contains('\x1b')) line = storage = without_colours(line);
+  if (line.contains(kNoBreakSpace)) line = storage = with_plain_spaces(line);
   while (line.ends_with(' ') || line.ends_with('\r') || line.ends_with('\t') || line.ends_with('\n'))
     line.remove_suffix(1);
   return line;
@@ -206,7 +206,7 @@ void StreamSplitter::add_text(std::string_view text, bool has_words, const std::
     std::string& begun = pending_.text;
     if (!stamp && !has_words && line_ < pending_.line + kLongestWrap && begun.size() < kMostMentions &&
         (std::ranges::count(begun, '[') > std::ranges::count(begun, ']') ||
-         text.find("://") != std::string_view::npos)) {
+         text.contains("://"))) {
       (begun += ' ') += text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
       return;
     }

@@ -107,8 +107,8 @@ std::string program_of(const LogStream& stream) {
 NodeId namesake_of(const LogStream& stream, const Logs& logs) {
   const std::string stem = stem_of(stream);
   const auto is_named = [&](const LogNode& node) {
-    return node.address.find('@') != std::string::npos &&
-           (node.address.ends_with("@" + stem) || std::ranges::count(names_for(node.address), stem) > 0);
+    return node.address.contains('@') &&
+           (node.address.ends_with("@" + stem) || std::ranges::contains(names_for(node.address), stem));
   };
   return std::ranges::count_if(logs.nodes, is_named) == 1 ? only_node(stream, logs, is_named) : kNobody;
 }
@@ -179,7 +179,7 @@ void guess_erlang_writer(LogStream& stream, std::size_t most, Logs& logs) {
   // A remote shell is another node on the same host.
   for (const NodeId other : others_of(stream))
     if (LogNode& node = logs.nodes[other.index()]; node.name == name) node.name = node.address;
-  if (name.empty() || std::ranges::count(logs.nodes, name, &LogNode::name) > 0)
+  if (name.empty() || std::ranges::contains(logs.nodes, name, &LogNode::name))
     name += fmt::format("-{}", logs.nodes.size() + 1);
   logs.nodes.push_back({"", name});
   logs.assumed.push_back(say(kNamedAfterFile, name));

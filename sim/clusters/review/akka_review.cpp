@@ -55,7 +55,7 @@ std::vector<Parameters> alternatives_to(const Parameters& own, Parameters defaul
   for (const auto& [parameter, value] : own.values)
     if (!cluster_key_of(parameter)) defaults.values[parameter] = value;
   const auto add = [&](const Parameters& one) {
-    if (one != own && std::ranges::count(all, one) == 0) all.push_back(one);
+    if (one != own && !std::ranges::contains(all, one)) all.push_back(one);
   };
   for (const Parameters& one : singles) add(one);
   for (const Parameters& one : singles) add(waiting(one, enough));

@@ -113,7 +113,7 @@ std::string places_text(const std::vector<config::Origin>& places, Language lang
   std::vector<std::string> parts;
   for (const config::Origin& place : places)
     if (const std::string part = is_one_file ? fmt::to_string(place.line) : config::place_text(place);
-        std::ranges::count(parts, part) == 0)
+        !std::ranges::contains(parts, part))
       parts.push_back(part);
   const std::string all_but_last = fmt::to_string(fmt::join(parts.begin(), std::prev(parts.end()), ", "));
   const std::string list =
@@ -126,7 +126,7 @@ advice::Page::Fix main_fix(const config::Parameters& to, const config::Settings&
   const std::vector<config::Change> changes = config::changes_to(to, from);
   std::vector<config::Origin> places;
   for (const config::KeyNote& note : from.read)
-    if (std::ranges::count(changes, note.key, &config::Change::key) > 0) places.push_back(note.origin);
+    if (std::ranges::contains(changes, note.key, &config::Change::key)) places.push_back(note.origin);
   const ReviewedSystem& system = system_of(from.product);
   const config::Procedure procedure = system.procedure(to, from);
   if (changes.size() == 1 && !places.empty())
@@ -150,7 +150,7 @@ void add_remedy_fixes(const Review& review, advice::Page& page) {
     if (!risk.remedy) continue;
     advice::Page::Fix fix = remedy_fix(*risk.remedy, review.settings, page.language);
     if (fix.lines == page.fix.lines) page.fix = main_fix(*risk.remedy, review.settings, page.language);
-    else if (std::ranges::count(page.remedy_fixes, fix.lines, &advice::Page::Fix::lines) == 0)
+    else if (!std::ranges::contains(page.remedy_fixes, fix.lines, &advice::Page::Fix::lines))
       page.remedy_fixes.push_back(std::move(fix));
   }
 }

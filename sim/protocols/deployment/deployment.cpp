@@ -44,7 +44,7 @@ void Controller::on_request(Ctx& ctx, const ScaleTo& request) {
 
 void Controller::on_command(Ctx& ctx, const Rollout& rollout) {
   std::vector<ReplicaSet>& sets = durable.replica_sets;
-  if (std::ranges::count(sets, durable.wanted.version, &ReplicaSet::version) == 0)
+  if (!std::ranges::contains(sets, durable.wanted.version, &ReplicaSet::version))
     sets.push_back({durable.wanted.version});
   for (ReplicaSet& set : sets) set.size = pods_of(set.version);
   durable.wanted.version = rollout.version != 0 ? rollout.version : durable.highest_version + 1;

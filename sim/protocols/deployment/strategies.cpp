@@ -43,7 +43,7 @@ void Controller::share_out(Ctx& ctx, Totals most) {
   std::vector<ReplicaSet*> sets;
   sets.reserve(durable.replica_sets.size() + 1);
   for (ReplicaSet& set : durable.replica_sets) sets.push_back(set.version == fresh.version ? &fresh : &set);
-  if (std::ranges::count(sets, &fresh) == 0) sets.push_back(&fresh);
+  if (!std::ranges::contains(sets, &fresh)) sets.push_back(&fresh);
   fresh.size = pods_of(fresh.version);
   std::erase_if(sets, [](const ReplicaSet* set) { return set->size == 0; });
   std::int64_t left = most.after;

@@ -46,7 +46,7 @@ std::vector<UserText> Epmd::refuse(const Config&, const Surroundings& around) {
   for (const NodeId other : all.groups())
     if (other < around.first && all.serves(other, Port::name))
       for (const std::string& host : all.hosts(other))
-        shares_host = shares_host || std::find(hosts.begin(), hosts.end(), host) != hosts.end();
+        shares_host = shares_host || std::ranges::contains(hosts, host);
   if (shares_host) return {say(kSharesHost)};
   return {};
 }

@@ -156,7 +156,7 @@ std::vector<NodeId> Gossiper::draw_partners(Context<Gossiper>& ctx, NodeId first
   const std::size_t wanted = std::min<std::size_t>(ctx.config().fanout, ctx.peers().size() - 1);
   std::vector<NodeId> partners{first};
   for (std::size_t draw = 0; partners.size() < wanted && draw < kDrawsEach * wanted; ++draw)
-    if (const NodeId other = draw_partner(ctx); std::ranges::count(partners, other) == 0)
+    if (const NodeId other = draw_partner(ctx); !std::ranges::contains(partners, other))
       partners.push_back(other);
   return partners;
 }
@@ -230,7 +230,7 @@ bool Gossiper::admits(Context<Gossiper>& ctx, NodeId from) {
     aside.round = round;
     aside.callers.clear();
   }
-  if (std::find(aside.callers.begin(), aside.callers.end(), from) != aside.callers.end()) return true;
+  if (std::ranges::contains(aside.callers, from)) return true;
   if (aside.callers.size() >= most) {
     ctx.send(from, gossip::Busy{});
     return false;

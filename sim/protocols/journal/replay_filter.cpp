@@ -14,7 +14,7 @@ std::vector<bool> standing_events(std::span<const Stamp> events) {
   for (std::size_t i = 0; i < events.size(); ++i) {
     const Stamp& event = events[i];
     if (ahead.size() == kFilterWindow) ahead.pop_front();
-    const bool is_old = std::find(old_writers.begin(), old_writers.end(), event.writer) != old_writers.end();
+    const bool is_old = std::ranges::contains(old_writers, event.writer);
     if (is_old || (event.writer == last.writer && event.sequence < last.sequence)) {
       stands[i] = false;
       continue;

@@ -27,7 +27,7 @@ Placement::Placement(const Method& method, const std::vector<NodeId>& nodes) : m
 }
 
 bool Placement::has(NodeId node) const {
-  return std::find(nodes_.begin(), nodes_.end(), node) != nodes_.end();
+  return std::ranges::contains(nodes_, node);
 }
 
 std::string Placement::letters_of(std::size_t place) const {

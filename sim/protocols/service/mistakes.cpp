@@ -188,7 +188,7 @@ class Inspection {
       const auto* balancer = deployment_.config<LoadBalancer>(reached[i]);
       if (balancer == nullptr || (without_timeout && balancer->timeout > Duration{0})) continue;
       for (const NodeId node : balancer->targets.empty() ? groups_ : groups_of(balancer->targets))
-        if (std::find(reached.begin(), reached.end(), node) == reached.end()) reached.push_back(node);
+        if (!std::ranges::contains(reached, node)) reached.push_back(node);
     }
     return services;
   }
@@ -227,7 +227,7 @@ class Inspection {
         std::any_of(own.begin(), own.end(), [&](const Operation& o) { return o.name == wanted; }))
       return;
     const NodeSet services = services_behind(targets);
-    if (std::find(services.begin(), services.end(), own_) == services.end()) return;
+    if (!std::ranges::contains(services, own_)) return;
     add(say(lack, deployment_.name(caller), wanted.text(), quoted_names(own)));
   }
 

@@ -28,7 +28,7 @@ std::vector<UserText> misplaced(const Surroundings& around, bool needs_own) {
   }
   const std::vector<std::string>& own = deployment.hosts(around.first);
   for (std::uint32_t n = 0; n < around.count; ++n)
-    if (n >= own.size() || std::ranges::count(served, own[n]) == 0)
+    if (n >= own.size() || !std::ranges::contains(served, own[n]))
       return {say(n > 0 && n >= own.size() ? kSharedHost : kNoServer,
                   deployment.name(NodeId{around.first.value + n}))};
   return {};

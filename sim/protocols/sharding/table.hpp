@@ -37,7 +37,7 @@ struct Table {
   }
   bool has(Shard shard) const {
     return std::any_of(regions.begin(), regions.end(), [&](const Row& row) {
-      return std::find(row.shards.begin(), row.shards.end(), shard) != row.shards.end();
+      return std::ranges::contains(row.shards, shard);
     });
   }
   /// Requires that it has none.

@@ -125,7 +125,7 @@ void Swim::on_message(Ctx& ctx, NodeId from, const PushPull& list) {
     ctx.send(from, answer, lane_for(kListLanes, {from, self_}));
   }
   for (const NodeId member : members_in(State::faulty))
-    if (!contains(list.forgotten, member) && std::ranges::count(list.differing, member, &Update::member) == 0)
+    if (!contains(list.forgotten, member) && !std::ranges::contains(list.differing, member, &Update::member))
       apply(ctx, {member, 0, State::alive, member});
   for (const Update& news : list.differing) {
     const bool is_doubt = news.state != State::alive && !news.is_farewell();

@@ -178,7 +178,7 @@ RunEnding ending_of(const Simulation& simulation) {
   RunEnding ending = EndingReader(std::move(entries)).read(values);
   // A stale read or a lost write says more than the verdict of a search, and is found sooner.
   for (std::uint32_t m = 0; m < sources.size() && ending.anomalies.empty() && ending.harms.empty(); ++m)
-    if (std::ranges::count(promised, sources[m].entry.name) > 0 && values(m) == 0)
+    if (std::ranges::contains(promised, sources[m].entry.name) && values(m) == 0)
       ending.anomalies.push_back({m, 0});
   if (!ending.main) return ending;
   ending.main->declared = *main_layer(*simulation.judge().plan().vocabulary)->protocol->main_result;

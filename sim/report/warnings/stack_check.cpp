@@ -242,7 +242,7 @@ std::optional<Mismatch> StackCheck::bypass(const Group& group, const NamedNodes&
     for (const Deployment::Layer& layer : deployment_.layers(client.first))
       for (const NamedNodes& targets : layer.named) {
         if (!deployment_.serves(group.first, targets.field->port)) continue;
-        if (targets.nodes.empty() || std::ranges::count(groups_of(targets.nodes), &group) > 0) return {};
+        if (targets.nodes.empty() || std::ranges::contains(groups_of(targets.nodes), &group)) return {};
         if (targets.field->node_use != NodeUse::next_hop &&
             set_difference(targets.nodes, named.nodes).empty())
           found = {say(kHopBypassed, client.name),

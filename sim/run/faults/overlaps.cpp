@@ -8,7 +8,7 @@ namespace netsplit {
 
 void Holds::add(State state, NodeId node, FaultId fault) {
   std::vector<FaultId>& all = holders_[{state, node}];
-  if (std::find(all.begin(), all.end(), fault) != all.end()) return;
+  if (std::ranges::contains(all, fault)) return;
   all.push_back(fault);
   if (fault != kNoFault) nodes_[fault].insert(node);
 }
@@ -20,7 +20,7 @@ void Holds::join(State state, NodeId node, FaultId fault) {
 
 bool Holds::holds(State state, NodeId node, FaultId fault) const {
   const std::vector<FaultId>& all = holders(state, node);
-  return std::find(all.begin(), all.end(), fault) != all.end();
+  return std::ranges::contains(all, fault);
 }
 
 const std::vector<FaultId>& Holds::holders(State state, NodeId node) const {

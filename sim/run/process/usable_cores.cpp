@@ -43,7 +43,7 @@ std::optional<unsigned> granted_cores(const CoresOf& of) {
     const auto first = line.find(':'), second = line.find(':', first + 1);
     if (second == std::string::npos) continue;
     const std::string kinds = "," + line.substr(first + 1, second - first - 1) + ",";
-    if (kinds != ",," && kinds.find(",cpu,") == std::string::npos) continue;
+    if (kinds != ",," && !kinds.contains(",cpu,")) continue;
     const fs::path root = kinds == ",," ? fs::path(of.groups) : fs::path(of.groups) / "cpu";
     // A container sees its own group as the root, whatever it is called outside.
     fs::path group = fs::path(line.substr(second + 1)).relative_path();

@@ -128,7 +128,7 @@ void Lanes::open(RunState& run, Above above, const Streams::Key& key, LayerId la
   if (const ConnectionIndex found = streams_.current.find(key); found != kNoConnection) {
     Connection& c = streams_.connections[found];
     if (c.two_way()) {
-      const bool is_new = std::find(c.flow->users.begin(), c.flow->users.end(), layer) == c.flow->users.end();
+      const bool is_new = !std::ranges::contains(c.flow->users, layer);
       position_of(layer, c.flow->users);
       if (is_new && c.state == Connection::State::open)
         above.tell_after(node, {layer}, peer, {.kind = ConnectionNews::Kind::connected, .lane = lane});

@@ -19,7 +19,7 @@ bool Lanes::has_room(const Connection& c, LayerId layer) const {
 /// The layer has sent more than the connection's buffer holds.
 void Lanes::wait_for_room(Above above, ConnectionIndex index, LayerId layer) {
   Connection& c = streams_.connections[index];
-  if (std::find(c.flow->waiting.begin(), c.flow->waiting.end(), layer) != c.flow->waiting.end()) return;
+  if (std::ranges::contains(c.flow->waiting, layer)) return;
   c.flow->waiting.push_back(layer);
   if (c.two_way() && c.two_way()->settings.tells_when_full) return;
   above.send_blocked(c.from, layer, c.to);

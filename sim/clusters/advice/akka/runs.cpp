@@ -94,7 +94,7 @@ Ending akka_ending(const RunEnding& ending, std::size_t left, std::size_t member
 std::vector<std::string> Akka::measures(const Study& study) const {
   std::vector<std::string> measures{kFirstStart, kLastStart};
   for (const Trial& trial : study.trials)
-    if (std::ranges::count(measures, began_of(trial)) == 0)
+    if (!std::ranges::contains(measures, began_of(trial)))
       measures.insert(measures.end(), {began_of(trial), ended_of(trial)});
   return measures;
 }

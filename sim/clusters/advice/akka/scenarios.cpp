@@ -68,7 +68,7 @@ clusters::FormingCluster in_pods(const CatalogueEntry& entry, const Cluster& clu
   // A StatefulSet replaces its last pod first. So from its second rollout on, it begins with the oldest
   // members.
   if (cluster.restarts.keeps_addresses &&
-      std::ranges::count(entry.steps, Json{{"do", "deployment.rollout"}, {"on", "{lease}"}}) > 0)
+      std::ranges::contains(entry.steps, Json{{"do", "deployment.rollout"}, {"on", "{lease}"}}))
     parts.timeline.push(
         {{"after", "rolled-out"}, {"delay", "1s"}, {"do", "deployment.rollout"}, {"on", "lease1"}});
   return parts;

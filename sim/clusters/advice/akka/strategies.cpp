@@ -26,7 +26,7 @@ constexpr std::string_view kDefaultStableAfter = "20s";
 Availability availability_of(const batch::Configuration& c, const Study& study) {
   if (c.contestant.is_historical) return Availability::historical;
   if (c.is_left_to_operator) return Availability::needs_operator;
-  if (std::ranges::count(kPekkoStrategies, c.contestant.strategy) == 0) return Availability::own;
+  if (!std::ranges::contains(kPekkoStrategies, c.contestant.strategy)) return Availability::own;
   return c.contestant.strategy == "lease-majority" && !study.has_lease ? Availability::needs_lease
                                                                        : Availability::available;
 }
@@ -34,7 +34,7 @@ Availability availability_of(const batch::Configuration& c, const Study& study) 
 /// application.conf has "role=core" where a scenario has the node set "role core".
 std::string with_role_set(std::string strategy, const Cluster& cluster) {
   constexpr std::string_view kRole = "role=";
-  if (strategy.find(kRole) == std::string::npos) return strategy;
+  if (!strategy.contains(kRole)) return strategy;
   const std::size_t at = strategy.find(kRole) + kRole.size();
   if (!cluster.model.with_role(strategy.substr(at, strategy.find_first_of(",)", at) - at)).empty())
     strategy.insert(at, "role ");
@@ -51,7 +51,7 @@ std::vector<std::string> strategy_values(const Cluster& cluster, const std::vect
     }
     for (const std::string& name : clusters::strategy_choices(cluster.programs)) {
       Problems needs;
-      if (std::ranges::count(clusters::strategy_names(cluster.programs), name) > 0)
+      if (std::ranges::contains(clusters::strategy_names(cluster.programs), name))
         clusters::choose_strategy(name, {}, cluster.model.live, needs, cluster.programs);
       if (!needs.has_errors()) values.push_back(name);
     }
@@ -154,12 +154,12 @@ void Akka::add_axes(const Cluster& cluster, Study& study, batch::Plan& plan) con
   if (!mentions(plan, kTransportParameter) && !mentions(plan, "membership.lane"))
     study.transport = say(kAssumedTransport);
   // Without the pause, the shortest timeout would win untested.
-  study.has_own_timeouts = std::ranges::count(study.faults, kSafetyPause, &Fault::name) > 0 &&
+  study.has_own_timeouts = std::ranges::contains(study.faults, kSafetyPause, &Fault::name) &&
                            !mentions(plan, kStableAfterParameter);
   std::vector<std::string> strategies = current_strategies(cluster);
   for (const std::string& role : study.lasting_roles)
     if (const std::string value = fmt::format("keep-majority(role=role {})", role);
-        !cluster.expendable.empty() && std::ranges::count(strategies, value) == 0)
+        !cluster.expendable.empty() && !std::ranges::contains(strategies, value))
       strategies.push_back(value);
   add_strategies(cluster, strategies, plan);
   if (plan.scenarios.size() == 1) return;

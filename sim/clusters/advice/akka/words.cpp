@@ -301,7 +301,7 @@ std::string Akka::needs(const Advice& advice, Language language) const {
 
 std::vector<UserText> Akka::untested(const Advice& advice) const {
   std::vector<UserText> lines{say(kUntestedRest)};
-  if (std::ranges::count(advice.study.faults, FaultKind::restart, &Fault::kind) == 0)
+  if (!std::ranges::contains(advice.study.faults, FaultKind::restart, &Fault::kind))
     lines.insert(lines.begin(), say(kUntestedRestarts));
   if (!has_default_strategy(advice)) lines.push_back(say(kUntestedDefault, kDefaultStrategy));
   return lines;

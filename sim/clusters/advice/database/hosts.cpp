@@ -69,7 +69,7 @@ std::string site_name(NodeId host, const Cluster& cluster) {
 }
 
 bool names_set(const CatalogueEntry& entry, std::string_view placeholder) {
-  return to_json_text(Json(entry.steps)).find(placeholder) != std::string::npos;
+  return to_json_text(Json(entry.steps)).contains(placeholder);
 }
 
 /// The smallest sets of hosts that a fault can hit. The death of a process spares the other servers of its
@@ -192,7 +192,7 @@ void Database::complete(const ClusterRequest& request, Cluster& cluster) const {
   if (request.zones.empty()) cluster.zones.front().name = "1";
   place_on_machines(request, cluster);
   for (const Zone& site : sites_of(cluster))
-    if (std::ranges::count(cluster.zones, site.name, &Zone::name) == 0)
+    if (!std::ranges::contains(cluster.zones, site.name, &Zone::name))
       cluster.assumed.push_back(say(kOwnSite, shown(site.name)));
   std::size_t sharing = 0;
   for (const config::Host& host : hosts_in(cluster)) sharing += host.servers > 0 ? host.arbiters : 0;

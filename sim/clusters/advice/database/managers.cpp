@@ -235,7 +235,7 @@ void Database::add_axes(const Cluster& cluster, Study& study, batch::Plan& plan)
   const auto add = [&](const std::string& parameter, const std::vector<std::string>& values) {
     batch::Axis axis{parameter, {}};
     for (const std::string& value : values)
-      if (std::ranges::count(axis.values, value) == 0) axis.values.push_back(value);
+      if (!std::ranges::contains(axis.values, value)) axis.values.push_back(value);
     if (axis.values.size() > 1 && !mentions(plan, parameter)) plan.axes.push_back(std::move(axis));
   };
   if (study.system != kRedis) return add(kManagerParam, manager_values(study, plan));
@@ -335,7 +335,7 @@ std::vector<Settings> database_changes(const Settings& own, const Study& study) 
       guards.push_back(changed({{config::kSynchronousCommit, "true"}}, beyond_own_zone(study)));
     for (Settings& part : guards) {
       part.insert(repaired.begin(), repaired.end());
-      if (Settings one = config::without_defaults(part); one != own && std::ranges::count(all, one) == 0)
+      if (Settings one = config::without_defaults(part); one != own && !std::ranges::contains(all, one))
         all.push_back(std::move(one));
     }
   }

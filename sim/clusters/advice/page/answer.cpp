@@ -209,7 +209,7 @@ class AnswerMaker {
 
   void add_remedy(RowIndex row) {
     const std::string name = words_.difference(row);
-    if (std::ranges::count(page_.remedies, name, &Page::Option::name) > 0) return;
+    if (std::ranges::contains(page_.remedies, name, &Page::Option::name)) return;
     rows_.remedies.push_back(row);
     page_.remedies.push_back({name, words_.price(advice_.focus, row, study_.faults.size())});
     page_.remedy_fixes.push_back(fix_to(advice_.rows[row].candidate, words_(kToApply, name)));
@@ -252,7 +252,7 @@ class AnswerMaker {
   bool is_said(const Risk& risk) const {
     const std::optional<Evidence>& flaw = focus_.unsafe ? focus_.unsafe : focus_.single_point;
     if (!advice_.is_recommended() && flaw && flaw->fault == risk.fault) return true;
-    return !differs() && !risk.remedy && std::ranges::count(verdict_.faults, risk.fault) > 0;
+    return !differs() && !risk.remedy && std::ranges::contains(verdict_.faults, risk.fault);
   }
 
   /// All pauses with a split brain share one entry.

@@ -57,7 +57,7 @@ class CostTable {
     add_doubling();
     const std::vector<Comparison> delayed = delayed_cases();
     const auto is_delayed = [&](const Comparison& one) {
-      return std::ranges::count(delayed, one.of, &Comparison::of) > 0;
+      return std::ranges::contains(delayed, one.of, &Comparison::of);
     };
     for (const Comparison& one : worse_cases(from_, to_, study_))
       if (!is_delayed(one)) add_case(one);
@@ -66,7 +66,7 @@ class CostTable {
     std::ranges::stable_sort(others, std::greater{}, [&](const Comparison& one) {
       const Outcome& now = one.now.worst;
       return std::tuple(one.gain == Growth::ending,
-                        now.ending >= Ending::degraded && std::ranges::count(first, one.of.fault) > 0,
+                        now.ending >= Ending::degraded && std::ranges::contains(first, one.of.fault),
                         now.ending, study_.faults[one.of.fault].must_survive, now.lost);
     });
     for (const Comparison& one : others)
@@ -196,7 +196,7 @@ Json outcome_json(const Outcome& outcome, std::size_t runs, const Study& study) 
 bool is_shown(const Case& one, const std::vector<Page::CostGroup>& groups) {
   return std::ranges::any_of(groups, [&](const Page::CostGroup& group) {
     return std::ranges::any_of(std::span(group.rows).first(group.shown),
-                               [&](const Page::Cost& row) { return std::ranges::count(row.cases, one) > 0; });
+                               [&](const Page::Cost& row) { return std::ranges::contains(row.cases, one); });
   });
 }
 

@@ -84,7 +84,7 @@ std::vector<clusters::ReportField> fields_of(const Study& study, const Wording& 
         duration_text(study.goal.at(Demand::cut), language));
   if (study.goal.contains(Demand::failover))
     add(Field::failover, {"Failover", "Relevo"}, duration_text(study.goal.at(Demand::failover), language));
-  if (std::ranges::count(study.faults, FaultKind::restart, &Fault::kind) == 0) return fields;
+  if (!std::ranges::contains(study.faults, FaultKind::restart, &Fault::kind)) return fields;
   const std::string& discovery = study.restarts.discovery;
   add(Field::discovery, {"Discovery", "Descubrimiento"},
       discovery.empty() ? "Bootstrap" : discovery.substr(0, discovery.find('(')), discovery.empty(),
@@ -124,7 +124,7 @@ class PageMaker {
     const AnswerRows answer = add_answer(advice_, present_, review_, page_);
     if (answer.shown) page_.watch = command_for(program_ + " gui", *answer.shown, advice_, prepared_);
     for (const RowIndex row : answer.remedies)
-      if (std::ranges::count(columns_, row) == 0) columns_.push_back(row);
+      if (!std::ranges::contains(columns_, row)) columns_.push_back(row);
     if (present_)
       page_.cases = costs_json(advice_, answer.change.value_or(RowChange{*present_, *present_}), page_.costs,
                                prepared_, page_.language);
@@ -150,7 +150,7 @@ class PageMaker {
           page_.rejected.back().price == words_.objection(r))
         page_.rejected.pop_back();
       page_.rejected.push_back({words_.difference(r), words_.objection(r)});
-      if (std::ranges::count(columns_, r) == 0) columns_.push_back(r);
+      if (!std::ranges::contains(columns_, r)) columns_.push_back(r);
     }
     columns_.resize(std::min(columns_.size(), kMostColumns));
     for (const RowIndex r : columns_) {
@@ -315,7 +315,7 @@ std::vector<std::string> Page::paragraphs() const {
 std::vector<Page::Option> Page::options() const {
   std::vector<Option> all = remedies;
   for (const Option& option : rejected)
-    if (std::ranges::count(remedies, option.name, &Option::name) == 0) all.push_back(option);
+    if (!std::ranges::contains(remedies, option.name, &Option::name)) all.push_back(option);
   return all;
 }
 

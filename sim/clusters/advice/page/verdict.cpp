@@ -142,7 +142,7 @@ class VerdictMaker {
   }
 
   void add_single_point(const Text& opening) {
-    if (!own_.single_point || std::ranges::count(verdict_.faults, own_.single_point->fault) > 0) return;
+    if (!own_.single_point || std::ranges::contains(verdict_.faults, own_.single_point->fault)) return;
     const auto& [fault, run] = *own_.single_point;
     verdict_.faults.push_back(fault);
     // The sentence about the operator has said it.

@@ -62,7 +62,7 @@ std::optional<RowIndex> RunCache::add(const Settings& settings) {
   sample.trials.clear();
   batch::Plan plan;
   for (const TrialIndex t : study().trials.ids()) {
-    if (std::ranges::count(sample.trials, study().trials[t].members, &Trial::members) > 0) continue;
+    if (std::ranges::contains(sample.trials, study().trials[t].members, &Trial::members)) continue;
     sample.trials.push_back(study().trials[t]);
     plan.scenarios.push_back(prepared_.plan.scenarios[t.index()]);
   }

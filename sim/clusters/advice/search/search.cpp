@@ -90,7 +90,7 @@ bool Search::advance() {
   if (cache_.revision() != revision) return true;
   if (stage_ == Stage::rank) ranked_ = cache_.advice();
   const bool is_refuted =
-      stage_ > Stage::rank && !chosen_ && std::ranges::count(shortlist(cache_.advice()), ranked_.focus) == 0;
+      stage_ > Stage::rank && !chosen_ && !std::ranges::contains(shortlist(cache_.advice()), ranked_.focus);
   stage_ = is_refuted ? Stage::rank : static_cast<Stage>(static_cast<int>(stage_) + 1);
   if (stage_ == Stage::done) finish();
   return true;
@@ -197,7 +197,7 @@ std::vector<RowIndex> Search::described() {
   const Advice& advice = cache_.advice();
   std::vector<RowIndex> rows{advice.focus};
   for (const std::optional<RowIndex>& row : {present_row(advice), fast_row(advice)})
-    if (row && std::ranges::count(rows, *row) == 0) rows.push_back(*row);
+    if (row && !std::ranges::contains(rows, *row)) rows.push_back(*row);
   return rows;
 }
 
@@ -246,7 +246,7 @@ bool Search::run_shown_faults() {
     if (!advice.is_review() && !advice.rows[r].candidate.is_variation) rows.push_back(r);
   return all_done(rows, [&](RowIndex row) {
     const bool has_lost =
-        !is_exhaustive_ && !cache_.row(row).passes() && std::ranges::count(in_full, row) == 0;
+        !is_exhaustive_ && !cache_.row(row).passes() && !std::ranges::contains(in_full, row);
     return cache_.need(row, faults, has_lost ? 1 : cache_.seeds());
   });
 }
