@@ -33,7 +33,7 @@ class AnswerParts {
     for (const Rows& group : groups) {
       if (has_mixed_variants && contest != groups.end() &&
           first_.rows[group.front()].variant_conditions != first_.rows[contest->front()].variant_conditions)
-        left_out_.insert(left_out_.end(), group.begin(), group.end());
+        left_out_.append_range(group);
       else standings_.push_back(standings_of(tables, group));
     }
     for (std::size_t l = 0; l < first_.conditions.size(); ++l) {

@@ -140,7 +140,7 @@ class GoalAnswers : AnswerParts {
 
   Rows varying_without(const Rows& labels) const {
     Rows varying = conditions_;
-    varying.insert(varying.end(), choices_.begin(), choices_.end());
+    varying.append_range(choices_);
     std::ranges::sort(varying);
     std::erase_if(varying, [&](std::size_t l) { return contains_row(labels, l); });
     return varying;

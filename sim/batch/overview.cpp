@@ -96,7 +96,7 @@ class Shortening {
       Rows order = standings_of({&table, 1}, group).order;
       std::stable_partition(order.begin(), order.end(),
                             [&](std::size_t r) { return table.rows[r].mark == Mark::best; });
-      order_.insert(order_.end(), order.begin(), order.end());
+      order_.append_range(order);
     }
   }
 
@@ -333,7 +333,7 @@ std::vector<std::uint32_t> main_harms(std::span<const Table> tables, const Rows&
   const auto role_of = [&](std::uint32_t m) { return prepared.measures[m].meaning.role; };
   if (std::ranges::contains(losses, MetricRole::missing_writes, role_of))
     std::erase_if(losses, [&](std::uint32_t m) { return role_of(m) == MetricRole::lost_writes; });
-  violations.insert(violations.end(), losses.begin(), losses.end());
+  violations.append_range(losses);
   return violations;
 }
 

@@ -132,8 +132,8 @@ class Judging {
       const BySeed &first = table.rows[a].caution.*well, &second = table.rows[b].caution.*well;
       const Paired here = paired(first, second);
       if (here.less >= kLeastProof && here.less == here.difference.count) return true;
-      of_a.insert(of_a.end(), first.begin(), first.end());
-      of_b.insert(of_b.end(), second.begin(), second.end());
+      of_a.append_range(first);
+      of_b.append_range(second);
       is_drawn = is_drawn || table.is_drawn;
     }
     const Paired all = paired(of_a, of_b);
@@ -203,7 +203,7 @@ class Judging {
   /// out.
   Result confirm_leaders(Standings& s) const {
     Rows rivals = s.finalists;
-    rivals.insert(rivals.end(), s.unlucky.begin(), s.unlucky.end());
+    rivals.append_range(s.unlucky);
     const Rivalry rivalry(tables_, rivals);
     Rows sound = rows_where(s.leaders, [&](std::size_t r) { return !rivalry.is_dominated(r); });
     if (sound.empty()) return Result::few_seeds;

@@ -261,7 +261,7 @@ class Analyst {
         for (const std::uint32_t mark : story_.marks_of(group.event)) group.marks.push_back(mark);
     }
     std::erase_if(group.marks, [&](std::uint32_t mark) { return mark >= story_.marks().size(); });
-    result_.marks.insert(result_.marks.end(), group.marks.begin(), group.marks.end());
+    result_.marks.append_range(group.marks);
     group.faults = std::move(shown);
     group.took = path.took;
     for (const TimePart& part : path.parts) group.parts.push_back({part.time, text_.place(part)});

@@ -66,7 +66,7 @@ WhyChain why_stopped(const Simulation& simulation, const Story& story, const Tro
     chain.steps.push_back({.sentence = begins, .brief = begins, .time = begin, .event = begins});
   } else if (trouble.kind == Trouble::Kind::exited && !marks.empty()) {
     const WhyChain exit = why_mark(simulation, story, marks.back());
-    chain.steps.insert(chain.steps.end(), exit.steps.begin(), exit.steps.end());
+    chain.steps.append_range(exit.steps);
   }
   return chain;
 }

@@ -15,7 +15,7 @@ constexpr Text kNoPagesHint{
 
 int write_pages(const std::vector<std::string>& words, const Terminal&) {
   std::vector<std::string> rest = {"page"};
-  rest.insert(rest.end(), words.begin(), words.end());
+  rest.append_range(words);
   hand_on("page", rest, say(kNoPages, "netsplit-page"), say(kNoPagesHint));
 }
 

@@ -163,7 +163,7 @@ std::vector<ElderChoices> LiveCluster::possible_elders(std::string_view role) co
     for (const ElderChoices& some : possible)
       for (const ElderChoices& more : here) {
         together.push_back(some);
-        together.back().insert(together.back().end(), more.begin(), more.end());
+        together.back().append_range(more);
       }
     possible = std::move(together);
   }

@@ -104,7 +104,7 @@ std::vector<std::size_t> suspects_of(const Mystery& mystery, const Scenario& sce
     for (const std::size_t node : members)
       for (const Mystery::Watch& watch : mystery.watches)
         is_watched = is_watched || reads_node(watch.measure, scenario.node_names[node]);
-    if (is_watched) suspects.insert(suspects.end(), members.begin(), members.end());
+    if (is_watched) suspects.append_range(members);
   }
   std::sort(suspects.begin(), suspects.end());
   if (suspects.size() > culprits.size() &&

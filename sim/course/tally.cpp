@@ -189,7 +189,7 @@ std::vector<Tally> tally(const Course& course, const std::vector<std::string>& p
     for (const Try& further : lesson.tries)
       if (!rows.empty())
         add_run(further.run, with_remark(heading_of(lesson), both(run_words(further.run))), rows, own, notes);
-    tallies.insert(tallies.end(), own.begin(), own.end());
+    tallies.append_range(own);
   }
   add_foreign(rows, tallies);
   for (Tally& one : tallies)

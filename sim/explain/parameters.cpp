@@ -141,7 +141,7 @@ std::vector<ParameterChange> permitted_changes(const Blueprint& blueprint, Layer
   };
   const auto model_with = [&](const std::vector<std::string>& more) {
     std::vector<std::string> sets = change.sets;
-    sets.insert(sets.end(), more.begin(), more.end());
+    sets.append_range(more);
     return changed_blueprint(scenario_with(blueprint, sets), blueprint, blueprint.seed);
   };
   const auto alone = model_with({});

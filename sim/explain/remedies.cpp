@@ -86,7 +86,7 @@ bool RemedySearch::describe_change() {
   Remedy remedy{change.setting, change.groups, change.value};
   UserText values;
   for (const ParameterChange& one : changes) {
-    remedy.sets.insert(remedy.sets.end(), one.sets.begin(), one.sets.end());
+    remedy.sets.append_range(one.sets);
     values = joined(values, ", ", both(one.setting + " = " + one.value));
   }
   const bool is_everywhere = change.sets.front() == change.setting + "=" + change.value;

@@ -167,7 +167,7 @@ void add_difference(Explanation& answer, const RunDifference& difference, const 
   answer.lines.push_back({.text = say(kWithout)});
   answer.lines.emplace_back(difference_row({}, say(kColumnWith), say(kColumnWithout))).begins_paragraph =
       true;
-  answer.lines.insert(answer.lines.end(), difference.rows.begin(), difference.rows.end());
+  answer.lines.append_range(difference.rows);
 }
 
 void add_mark_findings(Explanation& answer, const MarkLine& line,

@@ -194,7 +194,7 @@ ProgramChoice choose_programs(const labs::Lab& lab, const std::vector<SourceFile
   if (auto* const chosen = std::get_if<ChosenPrograms>(&choice.result); chosen != nullptr && is_bare)
     chosen->remark = say(kOnlySkeleton, shown(chosen->main, kShownPath));
   for (const SourceFile* const file : skeletons) choice.unused.push_back(file->path);
-  choice.unused.insert(choice.unused.end(), started.foreign.begin(), started.foreign.end());
+  choice.unused.append_range(started.foreign);
   for (const std::vector<std::string>* const paths : {&started.main, &started.below})
     if (!paths->empty()) choice.unused.insert(choice.unused.end(), paths->begin() + 1, paths->end());
   return choice;

@@ -176,7 +176,7 @@ void add_services(const Line& declaration, Declared& declared, ProtocolInfo& inf
     others += fmt::format(", {}", service.name);
     if (part_of(declaration, "provides") != std::string(service.name)) continue;
     declared.service = &service;
-    info.serves.insert(info.serves.end(), service.serves.begin(), service.serves.end());
+    info.serves.append_range(service.serves);
     info.calls = service.calls;
     return;
   }

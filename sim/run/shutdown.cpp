@@ -97,7 +97,7 @@ void Calls::forget_process(RunState& run, NodeId node) {
 void Calls::make_postponed(const Parts& parts, NodeId node) {
   const auto calls = postponed_.extract(node);
   if (!calls) return;
-  calls_.insert(calls_.end(), calls.mapped().begin(), calls.mapped().end());
+  calls_.append_range(calls.mapped());
   make_queued(parts, node);
 }
 

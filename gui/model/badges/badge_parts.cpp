@@ -180,7 +180,7 @@ void add_parts(const std::vector<std::vector<LayerBadge>>& read, const Simulatio
       if (!declared.state().empty()) badge.state = say(declared.state());
       // The messages that a hidden layer holds back are drawn, so their reason counts too.
       if (!is_shown && !(declared.queue() && !declared.queue()->held.empty())) continue;
-      badge.captions.insert(badge.captions.end(), declared.captions().begin(), declared.captions().end());
+      badge.captions.append_range(declared.captions());
     }
     for (const LayerBadge& layer : read[n]) add_timers(layer, simulation, badge);
   }

@@ -59,9 +59,9 @@ bool is_vacant(NodeId node, const std::vector<LayerBadge>& layers, const Simulat
 }
 
 void append_badge(StateBadge& badge, const StateBadge& part) {
-  badge.lines.insert(badge.lines.end(), part.lines.begin(), part.lines.end());
-  badge.parts.insert(badge.parts.end(), part.parts.begin(), part.parts.end());
-  badge.ties.insert(badge.ties.end(), part.ties.begin(), part.ties.end());
+  badge.lines.append_range(part.lines);
+  badge.parts.append_range(part.parts);
+  badge.ties.append_range(part.ties);
   const BadgeShape &a = badge.shape, &b = part.shape;
   badge.shape = {a.lines + b.lines, a.is_table || b.is_table, a.has_bar || b.has_bar,
                  a.has_scene_line || b.has_scene_line};

@@ -20,7 +20,7 @@ using ThumbCalls = std::set<std::pair<std::size_t, std::size_t>>;
 /// The nodes that parameters name, also inside choices and lists.
 std::vector<NodeId> thumb_named_nodes(const FieldValues& values, std::uint64_t seed) {
   std::vector<NodeId> named;
-  const auto add = [&](const auto& nodes) { named.insert(named.end(), nodes.begin(), nodes.end()); };
+  const auto add = [&](const auto& nodes) { named.append_range(nodes); };
   for (const auto& [field, value] : values) {
     if (const auto* nodes = std::get_if<NodeSelection>(&value)) add(nodes->resolve(seed));
     if (const auto* chosen = std::get_if<std::shared_ptr<const ChosenValue>>(&value))

@@ -112,7 +112,7 @@ class ReplicaArranger {
     room.height = column.height();
     Frame frame{is_divided ? Frame::Kind::side : Frame::Kind::replicas, column.zone, column.holders, room};
     if (!column.zone.empty()) frame.kind = Frame::Kind::zone;
-    frame.cards.insert(frame.cards.end(), column.followers.begin(), column.followers.end());
+    frame.cards.append_range(column.followers);
     placed.frames.push_back(std::move(frame));
     room = {room.x + kColumnPadding, room.y + kColumnTitle, room.width - 2 * kColumnPadding, room.height};
     for (const std::size_t holder : column.holders)

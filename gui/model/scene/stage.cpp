@@ -159,7 +159,7 @@ Path Stage::message_route(NodeId from, NodeId to, const Cast& cast) const {
       arrangement.kind == Arrangement::Kind::topology)
     for (const LinkIndex link : Routes(cast.blueprint->routes).path(from, to)) {
       const Path& hop = route_between(topology->from(link).index(), topology->to(link).index());
-      path.insert(path.end(), hop.begin(), hop.end());
+      path.append_range(hop);
     }
   return path.empty() ? route_between(a, b) : path;
 }

@@ -81,7 +81,7 @@ bool follow_answer_link(const QUrl& link, Desk& desk) {
   const Remedy* const remedy = builder::confirmed_remedy(desk.explanation());
   if (link.scheme() != QLatin1String("remedy") || remedy == nullptr) return false;
   Overrides overrides = desk.draft().overrides();
-  overrides.sets.insert(overrides.sets.end(), remedy->sets.begin(), remedy->sets.end());
+  overrides.sets.append_range(remedy->sets);
   desk.compare_with(overrides, false);
   return true;
 }

@@ -206,7 +206,7 @@ Cause Walker::cause_of_stop(RowId stop) {
   const Cause earlier = cause_of_change(at(stop).parent);
   cause.fault = earlier.fault;
   if (earlier.is_found())
-    cause.stages.insert(cause.stages.end(), earlier.stages.begin(), earlier.stages.end());
+    cause.stages.append_range(earlier.stages);
   return cause;
 }
 
@@ -273,7 +273,7 @@ Cause Walker::cause_of_decision(RowId id) {
     if (earlier.is_found() || (earlier.end == Cause::End::source && earlier.fault != kNoFault)) {
       cause.fault = earlier.fault;
       cause.resource = earlier.resource;
-      cause.stages.insert(cause.stages.end(), earlier.stages.begin(), earlier.stages.end());
+      cause.stages.append_range(earlier.stages);
     }
   }
   const auto life = graph_.lives.find(row.node);

@@ -114,7 +114,7 @@ std::optional<Cause> Walker::cause_of_lack(RowId write, NodeId node, SimTime tim
     const Cause fate = cause_of(span);
     cause.fault = fate.fault;
     cause.resource = fate.resource;
-    cause.stages.insert(cause.stages.end(), fate.stages.begin(), fate.stages.end());
+    cause.stages.append_range(fate.stages);
   }
   cause.stages.push_back(event(write));
   if (const auto arrival = arrivals_of(write).find(node); arrival != arrivals_of(write).end())

@@ -153,7 +153,7 @@ Command replay_command() {
         "imprime también cada línea conocida y todos los demás ajustes"}},
       {"--json", "", "", {"print the answer as JSON", "imprime la respuesta como JSON"}},
       {"--quiet", "-q", "", {"show no progress", "no muestra el progreso"}}};
-  command.flags.insert(command.flags.end(), own.begin(), own.end());
+  command.flags.append_range(own);
   command.common_flags = {"--config", "--nodes", "--excerpt", "--from", "--until",
                           "--output", "--out",   "--details", "--json"};
   command.examples = {{"replay docs/examples/split --out incident",

@@ -153,7 +153,7 @@ std::vector<Flag> review_flags() {
         "con FILE: sale con 1 también por una clave sin entender, por un riesgo de los reinicios, por falta de resolutor o por un objetivo incumplido"}},
       {"--out", "", "DIR", {"write report.html into this folder", "escribe report.html en esta carpeta"}},
       {"--json", "", "", {"print the answer as JSON", "imprime la respuesta como JSON"}}};
-  flags.insert(flags.end(), own.begin(), own.end());
+  flags.append_range(own);
   for (Flag& flag : flags)
     if (std::ranges::contains(kOnlyWithoutFile, flag.name)) flag.group = FlagGroup::without_file;
   return flags;

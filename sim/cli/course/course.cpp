@@ -430,7 +430,7 @@ Command course_command() {
        "",
        {"run every lesson, exercise and figure, and report what is wrong",
         "ejecuta todas las lecciones, ejercicios y cifras, e informa de los errores"}}};
-  command.flags.insert(command.flags.end(), of_course.begin(), of_course.end());
+  command.flags.append_range(of_course);
   command.exit = {"0 done, 1 --check found an error, 2 wrong input, 4 protocol crashed",
                   "0 hecho, 1 --check halló un error, 2 entrada errónea, 4 falló un protocolo"};
   command.examples = {{"course", {"the lessons of the shipped course", "las lecciones del curso incluido"}},

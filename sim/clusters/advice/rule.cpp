@@ -381,7 +381,7 @@ std::vector<RowIndex> matrix_columns(const Advice& advice) {
   std::erase(timeouts, advice.focus);
   timeouts.resize(std::min(timeouts.size(), kMostTimeouts));
   columns.insert(columns.begin(), advice.focus);
-  columns.insert(columns.end(), timeouts.begin(), timeouts.end());
+  columns.append_range(timeouts);
   if (const auto present = present_row(advice); present && !std::ranges::contains(columns, *present))
     columns.push_back(*present);
   return columns;

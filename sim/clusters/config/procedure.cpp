@@ -173,7 +173,7 @@ Procedure procedure_from(const std::vector<Change>& changes, const Settings& fil
   if (const auto first = std::ranges::find(procedure.steps, StepPlace::each_sentinel, &ProcedureStep::place);
       first != procedure.steps.end() && files.root.empty())
     first->text = say(kUnknownMaster, first->text);
-  procedure.steps.insert(procedure.steps.end(), undoing.begin(), undoing.end());
+  procedure.steps.append_range(undoing);
   return procedure;
 }
 

@@ -82,7 +82,7 @@ void RedisHosts::describe(Settings& settings) const {
   // The monitored primary decides, because a host can run the servers of several groups.
   if (!servers.empty() && is_port(servers.front().port)) settings.server_port = servers.front().port;
   if (running != processes_.end()) {
-    servers.insert(servers.end(), running->replicas.begin(), running->replicas.end());
+    servers.append_range(running->replicas);
     sentinels = running->sentinels;
     const Origin& last = (sentinels.empty() ? servers : sentinels).back().origin;
     settings.arbiters = {distinct_in(sentinels) + 1, {"known-sentinel", last}};
@@ -93,7 +93,7 @@ void RedisHosts::describe(Settings& settings) const {
   }
   for (const Process* one : order) {
     std::vector<Address> others = servers;
-    others.insert(others.end(), sentinels.begin(), sentinels.end());
+    others.append_range(sentinels);
     const std::optional<Address> own = one->own_address(others);
     if (own && one->is_sentinel && (running == processes_.end() || one == &*running))
       sentinels.push_back(*own);

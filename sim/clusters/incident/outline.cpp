@@ -119,7 +119,7 @@ void join_mutual_rows(std::vector<TimelineRow>& rows, const logs::Sides& sides) 
     });
     if (answer == rows.end()) continue;
     row->text = say(mutual->second);
-    row->places.insert(row->places.end(), answer->places.begin(), answer->places.end());
+    row->places.append_range(answer->places);
     rows.erase(answer);
   }
 }

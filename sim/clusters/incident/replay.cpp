@@ -115,7 +115,7 @@ class Replayer {
     if (logs_.unknown_warnings > 0) replay_.first_unknown = place_of(logs_.first_unknown, logs_);
     write_timeline();
     write_outline(period);
-    replay_.outcome.insert(replay_.outcome.end(), replay_.facts.begin(), replay_.facts.end());
+    replay_.outcome.append_range(replay_.facts);
     replay_.lines = logs_.lines;
     replay_.runs = runner_.runs();
     return std::move(replay_);
@@ -305,7 +305,7 @@ class Replayer {
     const Model& model = replay_.best()->ties.front().model;
     for (const UserText& guess : model.guessed)
       assumed.push_back(request_.names.sentence(guess, Field::config));
-    assumed.insert(assumed.end(), model.assumed.begin(), model.assumed.end());
+    assumed.append_range(model.assumed);
     if (!words.doubt_of_timeout.empty() && incident.has(Kind::timeout))
       assumed.push_back(say(words.doubt_of_timeout, logs::span_text(model.slack() - 1)));
   }

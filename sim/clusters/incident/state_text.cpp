@@ -101,7 +101,7 @@ class StateWriter {
     for (const UnknownNode& one : state_.unknown)
       if (one.had_singleton) insert(hosts, one.node);
     if (!hosts.empty()) all.push_back(say(kMayHaveSingleton, listed(hosts)));
-    all.insert(all.end(), state_.notes.begin(), state_.notes.end());
+    all.append_range(state_.notes);
     return all;
   }
 

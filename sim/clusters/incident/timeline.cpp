@@ -57,7 +57,7 @@ std::vector<EventGroup> merged(std::vector<EventGroup> groups, Joins joins) {
     }
     earlier->writers = set_union(earlier->writers, group.writers);
     earlier->event.peers = set_union(earlier->event.peers, group.event.peers);
-    earlier->places.insert(earlier->places.end(), group.places.begin(), group.places.end());
+    earlier->places.append_range(group.places);
     earlier->last = std::max(earlier->last, group.last);
   }
   return all;

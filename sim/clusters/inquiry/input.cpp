@@ -75,7 +75,7 @@ std::vector<std::string> settings_files(const std::vector<std::string>& paths, b
     }
     if (files.empty()) throw BadInput(printable(path), say(kNoSettingsInFolder), say(kNoSettingsHint));
     if (is_reversed) std::ranges::reverse(files);
-    all.insert(all.end(), files.begin(), files.end());
+    all.append_range(files);
   }
   return all;
 }

@@ -74,8 +74,7 @@ void Global::continue_session(Runtime node, NodeId peer) {
   }
   if (!session.own_changes || !session.his_result) return;
   NewNodes news{std::move(*session.own_changes), session.his_result->known};
-  news.changes.insert(news.changes.end(), session.his_result->changes.begin(),
-                      session.his_result->changes.end());
+  news.changes.append_range(session.his_result->changes);
   insert(news.nodes, peer);
   for (const NodeId member : known_) node.distribution.send(node.ctx, member, news);
   for (const NodeId other : news.nodes) end_session(other);

@@ -221,7 +221,7 @@ void Journal::on_message(Ctx& ctx, NodeId, const Replayed& page) {
   if (found == calls_.end() || found->second.after != page.after) return;
   Call& call = found->second;
   call.heard = ctx.now();
-  call.entries.insert(call.entries.end(), page.entries.begin(), page.entries.end());
+  call.entries.append_range(page.entries);
   if (!page.is_last && !page.entries.empty()) {
     call.after = page.entries.back().sequence;
     return ask(ctx, page.request, call);

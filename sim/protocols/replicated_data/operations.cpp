@@ -164,7 +164,7 @@ Answers ReplicatedData::answers(Ctx& ctx, const Replicator& replicator, const Le
     shuffle(ctx.random(), std::span(order));
     shuffle(ctx.random(), std::span(unreachable));
   }
-  order.insert(order.end(), unreachable.begin(), unreachable.end());
+  order.append_range(unreachable);
   return {needed(level, static_cast<std::uint32_t>(others.size() + 1)), others, order};
 }
 

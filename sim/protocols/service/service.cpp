@@ -26,7 +26,7 @@ void Service::on_configured(Ctx& ctx) {
     Plan plan;
     const auto* fixed = std::get_if<Constant>(&operation.work);
     if (fixed == nullptr || fixed->value > Duration{0}) plan.steps.push_back({Work{operation.work}});
-    plan.steps.insert(plan.steps.end(), operation.steps.begin(), operation.steps.end());
+    plan.steps.append_range(operation.steps);
     for (const Step& step : plan.steps) {
       const auto* call = std::get_if<Call>(&step.does);
       plan.called.push_back(serving::operation_code(

@@ -34,7 +34,7 @@ std::vector<Entry> ReplicaLog::missing(const Stamps& summary) const {
   for (std::size_t origin = 0; origin < logs_.size(); ++origin) {
     if (logs_[origin].last_stamp() <= summary[origin]) continue;
     const std::vector<Entry> later = logs_[origin].after(summary[origin]);
-    lacks.insert(lacks.end(), later.begin(), later.end());
+    lacks.append_range(later);
   }
   return lacks;
 }

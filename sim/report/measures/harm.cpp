@@ -44,7 +44,7 @@ std::vector<RunReport::Harm> harm_in(const RunEnding& ending, const Blueprint& b
   const Vocabulary& vocabulary = *blueprint.expectations->vocabulary;
   std::vector<RunReport::Harm> found;
   std::vector<RunEnding::Amount> amounts = ending.harms;
-  amounts.insert(amounts.end(), ending.anomalies.begin(), ending.anomalies.end());
+  amounts.append_range(ending.anomalies);
   for (const RunEnding::Amount& amount : amounts) {
     const MeasureEntry& entry = ending.entry(amount);
     RunReport::Harm harm{amount_text(ending, amount, blueprint), {}, kForever};
