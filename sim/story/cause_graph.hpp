@@ -183,8 +183,7 @@ class Rows {
     return size_++;
   }
   RowId size() const { return size_; }
-  Row& operator[](RowId id) { return blocks_[id / kBlock][id % kBlock]; }
-  const Row& operator[](RowId id) const { return blocks_[id / kBlock][id % kBlock]; }
+  auto& operator[](this auto& self, RowId id) { return self.blocks_[id / kBlock][id % kBlock]; }
 
  private:
   static constexpr RowId kBlock = 2048;

@@ -228,10 +228,8 @@ struct PrimaryReplica {
   admin::State state() const { return static_cast<admin::State>(role_.index()); }
   bool is_running() const { return state() <= admin::State::primary; }
   /// Null in any other role.
-  Primary* primary() { return std::get_if<Primary>(&role_); }
-  const Primary* primary() const { return std::get_if<Primary>(&role_); }
-  Replica* replica() { return std::get_if<Replica>(&role_); }
-  const Replica* replica() const { return std::get_if<Replica>(&role_); }
+  auto* primary(this auto& self) { return std::get_if<Primary>(&self.role_); }
+  auto* replica(this auto& self) { return std::get_if<Replica>(&self.role_); }
   bool takes_writes() const { return primary() != nullptr && !primary()->is_fenced; }
   bool is_connected() const { return replica() != nullptr && replica()->link != Replica::Link::none; }
   bool is_streaming() const { return replica() != nullptr && replica()->link == Replica::Link::streaming; }

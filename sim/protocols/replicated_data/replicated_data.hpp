@@ -239,8 +239,7 @@ struct ReplicatedData : DistributedData {
     const Apart* const apart = apart_of(key);
     return apart == nullptr ? std::uint8_t{0} : apart->replicator;
   }
-  Replicator& replicator_of(const Label& key) { return replicators_[place_of(key)]; }
-  const Replicator& replicator_of(const Label& key) const { return replicators_[place_of(key)]; }
+  auto& replicator_of(this auto& self, const Label& key) { return self.replicators_[self.place_of(key)]; }
   /// This node is not one of those that have replicas of that key.
   bool lacks_replica(Ctx& ctx, const Label& key) const { return !replicator_of(key).is_on(ctx.self()); }
 
