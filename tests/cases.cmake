@@ -27,7 +27,7 @@ file(GLOB support_sources CONFIGURE_DEPENDS "support/*.cpp")
 list(FILTER support_sources EXCLUDE REGEX "/(layers|markdown|sources|main|paths|program_paths|scenario_builder)\\.cpp$")
 add_library(netsplit_test_support STATIC ${support_sources} $<TARGET_OBJECTS:netsplit_scenario_builder>
             $<TARGET_OBJECTS:netsplit_source_readers>)
-target_link_libraries(netsplit_test_support PUBLIC netsplit_lib nlohmann_json::nlohmann_json Catch2::Catch2)
+target_link_libraries(netsplit_test_support PUBLIC netsplit_lib nlohmann_json::nlohmann_json Catch2::Catch2 netsplit::file_libraries)
 compile_quickly(netsplit_test_support)
 unity(support ${support_sources})
 use_units(netsplit_test_support)
