@@ -21,10 +21,11 @@ constexpr Text kNotUtf8TextHint{"save the file as UTF-8. In a spreadsheet, choos
                                 "guarde el archivo como UTF-8. En una hoja de cálculo, elija «CSV UTF-8»"};
 
 /// The mark of UTF-32LE begins with that of UTF-16LE, so it comes first.
-constexpr std::pair<std::string_view, Encoding> kMarkedEncodings[] = {{"\xFF\xFE\0\0"sv, {"UTF-32LE", "\n\0\0\0"sv}},
-                                                                      {"\0\0\xFE\xFF"sv, {"UTF-32BE", "\0\0\0\n"sv}},
-                                                                      {"\xFF\xFE"sv, {"UTF-16LE", "\n\0"sv}},
-                                                                      {"\xFE\xFF"sv, {"UTF-16BE", "\0\n"sv}}};
+constexpr std::pair<std::string_view, Encoding> kMarkedEncodings[] = {
+    {"\xFF\xFE\0\0"sv, {"UTF-32LE", "\n\0\0\0"sv}},
+    {"\0\0\xFE\xFF"sv, {"UTF-32BE", "\0\0\0\n"sv}},
+    {"\xFF\xFE"sv, {"UTF-16LE", "\n\0"sv}},
+    {"\xFE\xFF"sv, {"UTF-16BE", "\0\n"sv}}};
 
 bool is_all_ascii(std::string_view bytes) {
   unsigned char bits = 0;
@@ -77,7 +78,8 @@ std::string_view TextDecoder::append(std::string_view bytes, std::string& text) 
     char* from = const_cast<char*>(bytes.data());  // NOLINT(*-const-cast): iconv only reads it.
     char* to = buffer.data();
     std::size_t left = bytes.size(), room = buffer.size();
-    const int error = iconv(converter_.get(), &from, &left, &to, &room) == static_cast<std::size_t>(-1) ? errno : 0;
+    const int error =
+        iconv(converter_.get(), &from, &left, &to, &room) == static_cast<std::size_t>(-1) ? errno : 0;
     add({buffer.data(), to}, text);
     bytes.remove_prefix(bytes.size() - left);
     if (error == EINVAL) break;
@@ -113,13 +115,17 @@ std::expected<std::string, ReadError> decode_text(std::string_view bytes, Encodi
   const std::size_t bad = std::min(text.find('\0'), bad_line == 0 ? std::string::npos : text.find("\uFFFD"));
   if (bad != std::string::npos) {
     std::uint32_t line = 0;
-    for (std::string_view before = std::string_view(text).substr(0, bad + 1); !before.empty(); take_line(before)) ++line;
+    for (std::string_view before = std::string_view(text).substr(0, bad + 1); !before.empty();
+         take_line(before))
+      ++line;
     return std::unexpected(not_text_at(line));
   }
   return std::move(text);
 }
 
-std::string decode_damaged_text(std::string_view bytes) { return decode_whole(bytes, marked_encoding(bytes)).first; }
+std::string decode_damaged_text(std::string_view bytes) {
+  return decode_whole(bytes, marked_encoding(bytes)).first;
+}
 
 std::string_view take_line(std::string_view& text) {
   const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());

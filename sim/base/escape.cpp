@@ -41,7 +41,8 @@ void add_quoted(std::string& out, std::string_view text, JsonPlace place) {
       case '\r': out += "\\r"; break;
       case '\t': out += "\\t"; break;
       default:
-        if (byte < 0x20 || (is_in_script && (c == '<' || c == '>' || c == '&'))) out += fmt::format("\\u{:04x}", byte);
+        if (byte < 0x20 || (is_in_script && (c == '<' || c == '>' || c == '&')))
+          out += fmt::format("\\u{:04x}", byte);
         else out += c;
     }
     if (is_in_script && byte >= 0x80 && (out.ends_with("\u2028") || out.ends_with("\u2029")))
@@ -84,8 +85,7 @@ std::string markdown_text(std::string_view text) {
   const bool is_number = begin > 0 && out[begin - 1] != ' ' && (out[begin] == '.' || out[begin] == ')') &&
                          (begin + 1 == out.size() || out[begin + 1] == ' ');
   const bool is_first = out.find_first_not_of(' ') == begin;
-  if (is_number || (is_first && std::string_view("#+->=").contains(out[begin])))
-    out.insert(begin, "\\");
+  if (is_number || (is_first && std::string_view("#+->=").contains(out[begin]))) out.insert(begin, "\\");
   return out;
 }
 
@@ -126,8 +126,7 @@ std::string latex_escaped(std::string_view text) {
 
 std::string csv_field(std::string_view text) {
   const bool is_number = parse_number<double>(text).has_value();
-  const bool is_formula =
-      !text.empty() && std::string_view("=+-@\t\r").contains(text[0]);
+  const bool is_formula = !text.empty() && std::string_view("=+-@\t\r").contains(text[0]);
   std::string out = is_formula && !is_number ? "'" : "";
   out += text;
   if (out.find_first_of(",\"\r\n") == std::string::npos) return out;

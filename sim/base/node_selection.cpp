@@ -122,7 +122,8 @@ class Parser {
       : pieces_(text), names_(names), rest_(rest), states_(states) {}
 
   SelectionOrError parse() {
-    if (pieces_.here().text.empty()) return std::unexpected(TextError{0, say(kNodesEmpty), say(kNodesEmptyHint)});
+    if (pieces_.here().text.empty())
+      return std::unexpected(TextError{0, say(kNodesEmpty), say(kNodesEmptyHint)});
     NodeSelection selection;
     Terms named = list(In::selection);
     Terms but;
@@ -409,7 +410,8 @@ std::expected<std::vector<std::string>, TextError> names_in(std::string_view tex
     const auto runs = last.offset == first.offset ? std::vector(1, NameRun{NameKey::of(first.text), 1})
                                                   : name_range(first.text, last.text);
     if (!runs) {
-      return std::unexpected(TextError{first.offset, say(kNodesNotARange, first.text, last.text), say(kNodesNotARangeHint)});
+      return std::unexpected(
+          TextError{first.offset, say(kNodesNotARange, first.text, last.text), say(kNodesNotARangeHint)});
     }
     for (const NameRun& run : *runs) {
       if (run.count > most - names.size())
@@ -419,8 +421,8 @@ std::expected<std::vector<std::string>, TextError> names_in(std::string_view tex
     }
   } while (pieces.take(","));
   if (!pieces.here().text.empty()) {
-    return std::unexpected(TextError{pieces.here().offset, say(kNodesUnexpected, in_quotes(pieces.here().text)),
-                     say(kNodesNamesHint)});
+    return std::unexpected(TextError{
+        pieces.here().offset, say(kNodesUnexpected, in_quotes(pieces.here().text)), say(kNodesNamesHint)});
   }
   return names;
 }

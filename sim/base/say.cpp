@@ -72,9 +72,8 @@ static std::string without_plural_before_one(std::string text) {
 
 std::string detail::fill_gaps(std::string_view sentence, std::initializer_list<bool> is_one,
                               fmt::format_args arguments) {
-  std::string text = !sentence.contains('|')
-                         ? fmt::vformat(sentence, arguments)
-                         : fmt::vformat(choose_counted(sentence, is_one), arguments);
+  std::string text = !sentence.contains('|') ? fmt::vformat(sentence, arguments)
+                                             : fmt::vformat(choose_counted(sentence, is_one), arguments);
   return !sentence.contains("los {") ? text : without_plural_before_one(std::move(text));
 }
 

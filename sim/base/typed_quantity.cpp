@@ -48,9 +48,7 @@ bool are_thousands(std::string_view digits, char separator) {
   for (std::size_t i = first; i < digits.size(); i += 4) {
     const std::string_view group = digits.substr(i + 1, 3);
     const bool ends = i + 4 == digits.size() || (i + 4 < digits.size() && digits[i + 4] == separator);
-    if (digits[i] != separator || group.size() < 3 || !ends ||
-        group.contains(separator))
-      return false;
+    if (digits[i] != separator || group.size() < 3 || !ends || group.contains(separator)) return false;
   }
   return true;
 }

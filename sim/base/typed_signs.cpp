@@ -46,9 +46,8 @@ std::string with_plain_signs(std::string_view typed, Named named) {
   std::string spaced(typed), plain;
   // Where bars part the sides already, a dash belongs to one of them.
   const bool has_bar =
-      std::any_of(std::begin(kTypesetSigns), std::end(kTypesetSigns), [&](const TypesetSign& s) {
-        return s.sign == Sign::bar && typed.contains(s.text);
-      });
+      std::any_of(std::begin(kTypesetSigns), std::end(kTypesetSigns),
+                  [&](const TypesetSign& s) { return s.sign == Sign::bar && typed.contains(s.text); });
   if (named == Named::sides && (has_bar || typed.contains('|'))) named = Named::nodes;
   for (auto at = spaced.find(kNoBreakSpace); at != std::string::npos; at = spaced.find(kNoBreakSpace))
     spaced.replace(at, kNoBreakSpace.size(), " ");

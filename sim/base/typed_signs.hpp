@@ -28,9 +28,8 @@ template <class Parse>
 auto parse_as_typed(std::string_view text, std::initializer_list<Named> meanings, Parse parse) {
   auto result = parse(text);
   if (!result)
-    propose_plain_signs(result.error(), text, meanings, [&](std::string_view plain) {
-      return parse(plain).has_value();
-    });
+    propose_plain_signs(result.error(), text, meanings,
+                        [&](std::string_view plain) { return parse(plain).has_value(); });
   return result;
 }
 

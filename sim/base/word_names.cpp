@@ -13,9 +13,7 @@ static constexpr std::string_view kEnglishWords[] = {"a",  "A",  "i",  "I",  "an
                                                      "no", "of", "on", "or", "so", "to", "up", "us", "we"};
 
 bool reads_as_word(std::string_view name, Language language) {
-  const auto is_one_of = [&](const auto& words) {
-    return std::ranges::contains(words, name);
-  };
+  const auto is_one_of = [&](const auto& words) { return std::ranges::contains(words, name); };
   return language == Language::spanish ? is_one_of(kSpanishWords) : is_one_of(kEnglishWords);
 }
 

@@ -66,9 +66,7 @@ class AnswerParts {
   /// A sentence names this many rows, conditions or scenarios, and counts the others.
   static constexpr std::size_t kMostNamed = 3;
 
-  static bool contains_row(const Rows& rows, std::size_t row) {
-    return std::ranges::contains(rows, row);
-  }
+  static bool contains_row(const Rows& rows, std::size_t row) { return std::ranges::contains(rows, row); }
   static std::string count_of(std::size_t n) { return count_text(static_cast<std::int64_t>(n)); }
   template <class... A>
   std::string words(const Text& text, const A&... arguments) const {

@@ -99,9 +99,7 @@ std::size_t Caution::bad_ends() const {
   return static_cast<std::size_t>(std::count(ended_well.begin(), ended_well.end(), std::optional<double>(0)));
 }
 
-bool Caution::has_harm(std::uint32_t measure) const {
-  return std::ranges::contains(harms, measure);
-}
+bool Caution::has_harm(std::uint32_t measure) const { return std::ranges::contains(harms, measure); }
 
 std::vector<Caution> cautions_of(const Prepared& prepared, const Store& store, std::size_t scenario) {
   const std::uint64_t seeds = prepared.plan.seeds.count();

@@ -313,8 +313,7 @@ std::vector<std::uint32_t> main_harms(std::span<const Table> tables, const Rows&
     for (const std::size_t r : rows) {
       open.push_back(&table.rows[r]);
       for (const std::uint32_t m : table.rows[r].caution.harms)
-        if (!is_harm(prepared.measures[m]) && !std::ranges::contains(losses, m))
-          losses.push_back(m);
+        if (!is_harm(prepared.measures[m]) && !std::ranges::contains(losses, m)) losses.push_back(m);
     }
   for (;;) {
     std::map<std::uint32_t, std::size_t> counts;

@@ -90,8 +90,7 @@ std::optional<RangeNumber> plain_number(std::string_view text) {
 std::optional<RangeNumber> range_number(std::string_view text) {
   if (const auto plain = plain_number(text)) return plain;
   const auto parsed = parse_quantity(text);
-  if (parsed)
-    return RangeNumber{parsed->unit, parsed->value, 0};
+  if (parsed) return RangeNumber{parsed->unit, parsed->value, 0};
   return {};
 }
 
@@ -134,13 +133,15 @@ std::expected<std::vector<std::string>, UserText> expand(const RangeText& text, 
   RangeNumber step{first.unit, 1, 0};
   if (!text.step.empty()) {
     const auto read = range_number(text.step);
-    if (!read || read->unit != first.unit) return std::unexpected(say(kRangeUnits, shown(text.first), shown(text.step)));
+    if (!read || read->unit != first.unit)
+      return std::unexpected(say(kRangeUnits, shown(text.first), shown(text.step)));
     step = *read;
   } else if (first.unit != Unit::none || first.decimals + last.decimals > 0) {
     const std::size_t unit = std::min(text.first.find_first_not_of("+-.0123456789"), text.first.size());
     const std::string_view one = first.unit == Unit::none ? "0.1" : "1";
-    return std::unexpected(say(kRangeNoStep, shown(all),
-               shown(fmt::format("{} step {}{}", all, one, std::string_view(text.first).substr(unit)))));
+    return std::unexpected(
+        say(kRangeNoStep, shown(all),
+            shown(fmt::format("{} step {}{}", all, one, std::string_view(text.first).substr(unit)))));
   }
   if (step.value <= 0) return std::unexpected(say(kRangeStep, shown(all)));
   const int decimals = std::max({first.decimals, last.decimals, step.decimals});

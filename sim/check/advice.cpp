@@ -106,8 +106,7 @@ UserText advise_bound(bool is_more, std::string_view number) {
     const std::string counter = counter_for(is_more ? ">" : "<", *count);
     return counter.empty() ? UserText{} : say(sentence::claim_write, in_quotes(counter));
   }
-  const std::string share =
-      !number.contains('%') ? percentage_of(number) : std::string(number);
+  const std::string share = !number.contains('%') ? percentage_of(number) : std::string(number);
   return share.empty() ? UserText{} : say(is_more ? kMoreThanShare : kLessThanShare, share);
 }
 

@@ -216,7 +216,7 @@ ClaimError NameLookup::ambiguous(NameUse name, const std::vector<Hit>& hits, std
 }
 
 std::expected<std::vector<Operand>, ClaimError> NameLookup::its_field(NameUse name,
-                                                                     const NodeRanges& its) const {
+                                                                      const NodeRanges& its) const {
   ItsField field;
   Operand operand;
   const GroupEntry* first = nullptr;
@@ -229,11 +229,11 @@ std::expected<std::vector<Operand>, ClaimError> NameLookup::its_field(NameUse na
       operand.type = hits[0].type;
       operand.unit = hits[0].unit;
     } else if (operand.type != hits[0].type || operand.unit != hits[0].unit) {
-      return std::unexpected(ClaimError{
-          name.offset,
-          say(kClaimFieldTypesDiffer, in_quotes(name.text), type_name(operand.type, operand.unit),
-              first->name, type_name(hits[0].type, hits[0].unit), group->name),
-          say(kClaimFieldTypesDifferHint)});
+      return std::unexpected(
+          ClaimError{name.offset,
+                     say(kClaimFieldTypesDiffer, in_quotes(name.text), type_name(operand.type, operand.unit),
+                         first->name, type_name(hits[0].type, hits[0].unit), group->name),
+                     say(kClaimFieldTypesDifferHint)});
     }
     field.places.push_back({group->nodes, hits[0].field});
   }
@@ -278,7 +278,7 @@ std::expected<Operand, ClaimError> NameLookup::value(NameUse name, const NodeRan
       const MetricInfo& metric = vocabulary_.metrics()[m];
       if (metric.is_distribution()) {
         return std::unexpected(ClaimError{name.offset, say(kClaimIsDistribution, name.text),
-                          say(sentence::claim_write, fmt::format("\"p99({})\"", name.text))});
+                                          say(sentence::claim_write, fmt::format("\"p99({})\"", name.text))});
       }
       found.push_back({MetricValue{m}, metric.type, metric.unit, {}, 0});
     } else if (const auto node = vocabulary_.names().find(name.text)) {
@@ -390,7 +390,8 @@ std::expected<std::size_t, ClaimError> NameLookup::distribution(NameUse name) co
     if (metric.is_distribution()) known.push_back(metric.name);
   UserText hint = mean_which(name.text, known);
   if (hint.empty()) hint = metrics_hint(vocabulary_, true);
-  if (found != metrics.size()) return std::unexpected(ClaimError{name.offset, say(kClaimNoStatistics, name.text), hint});
+  if (found != metrics.size())
+    return std::unexpected(ClaimError{name.offset, say(kClaimNoStatistics, name.text), hint});
   return std::unexpected(ClaimError{name.offset, say(kClaimNoStatisticsOf, in_quotes(name.text)), hint});
 }
 
@@ -418,7 +419,8 @@ std::expected<std::vector<MarkRef>, ClaimError> NameLookup::marks(NameUse name) 
     for (const MarkEntry* m : found) add_once(layers, m->layer_name + "." + m->name);
   }
   if (layers.size() > 1) {
-    return std::unexpected(ClaimError{name.offset, say(sentence::claim_ambiguous, in_quotes(name.text)), which_of(layers)});
+    return std::unexpected(
+        ClaimError{name.offset, say(sentence::claim_ambiguous, in_quotes(name.text)), which_of(layers)});
   }
   if (found.empty()) {
     const UserText elsewhere = had_by(name.text);

@@ -64,7 +64,8 @@ std::expected<WindowMoment, ClaimError> named_moment(std::string_view name, cons
   const auto fault = fault_named(vocabulary, name);
   const NameLookup lookup(vocabulary, nullptr);
   if (fault && lookup.is_mark(name)) {
-    return std::unexpected(ClaimError{0, say(sentence::claim_ambiguous, in_quotes(name)), say(kWindowFaultAndMarkHint)});
+    return std::unexpected(
+        ClaimError{0, say(sentence::claim_ambiguous, in_quotes(name)), say(kWindowFaultAndMarkHint)});
   }
   if (fault) {
     moment.kind = WindowMoment::Kind::fault;

@@ -27,7 +27,7 @@ using ClaimError = TextError;
 /// `home`: the protocol whose property the claim is; of two candidates, its own field or mark is meant.
 /// Any bytes may come in.
 std::expected<Claim, ClaimError> parse_claim(std::string_view text, const Vocabulary& vocabulary,
-                                            const ProtocolInfo* home = nullptr);
+                                             const ProtocolInfo* home = nullptr);
 
 /// A number or a flag by itself, for `sample`: `messages.sent`, `p99(register.latency)`, `count(promote)`,
 /// `a.up`.

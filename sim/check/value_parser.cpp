@@ -132,7 +132,8 @@ void ValueParser::unexpected_close() const {
 NodeRanges ValueParser::nodes_in(std::string_view text, std::size_t offset) const {
   auto selection = parse_selection(text, vocabulary_.names());
   if (!selection) {
-    stop_at(offset + selection.error().offset, std::move(selection.error().message), std::move(selection.error().hint));
+    stop_at(offset + selection.error().offset, std::move(selection.error().message),
+            std::move(selection.error().hint));
   }
   const NodeSelection& nodes = selection.value();
   return nodes.is_drawn() ? ranges_of(nodes.resolve(vocabulary_.seed())) : fixed_ranges(nodes);
@@ -337,7 +338,8 @@ WindowMoment ValueParser::period_moment() {
   while (!is(Kind::end) && !is(Kind::close) && token_.offset == end_) take();
   auto moment = parse_moment(since(offset), vocabulary_);
   if (!moment)
-    stop_at(offset + moment.error().offset, std::move(moment.error().message), std::move(moment.error().hint));
+    stop_at(offset + moment.error().offset, std::move(moment.error().message),
+            std::move(moment.error().hint));
   if (moment.value().kind == WindowMoment::Kind::mark)
     stop_at(offset, say(kPeriodNoMoment), say(kPeriodHint));
   return std::move(moment).value();

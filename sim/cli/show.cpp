@@ -95,8 +95,7 @@ SimTime moment_of(const Arguments& arguments, const Blueprint& blueprint) {
   const auto text = arguments.value("--at");
   if (!text) throw BadInput("--at", say(kShowAtMissing), say(kShowAtHint));
   const auto parsed = parse_quantity(*text, {.wanted = Unit::duration, .allow_negative = false});
-  if (!parsed.has_value())
-    throw BadInput("--at", say(kShowAtBad, shown(*text)), say(kShowAtHint));
+  if (!parsed.has_value()) throw BadInput("--at", say(kShowAtBad, shown(*text)), say(kShowAtHint));
   const SimTime at{duration_of(parsed.value())};
   if (at > blueprint.end())
     throw BadInput("--at", say(kShowAtLate, shown(*text), to_text(to_quantity(blueprint.scenario.length))));

@@ -1,6 +1,7 @@
 #pragma once
-// Reads JSON that a program wrote: conformance cases, the members of a cluster, and stored studies. The first value that
-// is missing or of another kind ends the reading. ObjectReader reads the files that people write, and lists all errors.
+// Reads JSON that a program wrote: conformance cases, the members of a cluster, and stored studies. The first
+// value that is missing or of another kind ends the reading. ObjectReader reads the files that people write,
+// and lists all errors.
 
 #include <cstdint>
 #include <initializer_list>

@@ -64,8 +64,7 @@ std::optional<FieldValue> value_of(const FieldInfo& field, const std::string& te
       return {};
     case FieldType::duration: {
       const auto read = parse_quantity(text, {.wanted = Unit::duration});
-      return read && read->value >= 0 ? std::optional(FieldValue{read->value})
-                                                         : std::nullopt;
+      return read && read->value >= 0 ? std::optional(FieldValue{read->value}) : std::nullopt;
     }
     case FieldType::node: {
       const auto node = cluster.find(text);

@@ -8,8 +8,8 @@
 namespace netsplit::clusters {
 namespace {
 
-constexpr std::int64_t kJoinStep = 5;      // seconds: two looks of a leader, and the way there
-constexpr std::int64_t kEarliest = 30;     // seconds: all are up long before, at a hundred members too
+constexpr std::int64_t kJoinStep = 5;   // seconds: two looks of a leader, and the way there
+constexpr std::int64_t kEarliest = 30;  // seconds: all are up long before, at a hundred members too
 
 std::string seconds(std::int64_t count) { return fmt::format("{}s", count); }
 

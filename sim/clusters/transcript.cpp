@@ -3,7 +3,6 @@
 #include <string_view>
 #include <utility>
 
-
 namespace netsplit::clusters {
 namespace {
 
@@ -47,8 +46,7 @@ Transcript answers_in(std::string text) {
     }
     const std::size_t after = end_of_object(text, at);
     // Headers may hold JSON too, and so does the answer to a wrong request.
-    const bool is_answer =
-        std::string_view(text).substr(at, after - at).contains("\"members\"");
+    const bool is_answer = std::string_view(text).substr(at, after - at).contains("\"members\"");
     if (is_answer) ++found.answers;
     if (is_answer || found.answers == 0) {
       begin = at;

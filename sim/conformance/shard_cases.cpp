@@ -110,8 +110,7 @@ ShardCase read_case(const CaseJson& c, const ShardNames& names) {
 /// How many each region has when what moves has been allocated anew, in the order of the names.
 void check_counts(const CaseJson& expect, ShardCase after, std::vector<Shard> moved) {
   for (Region& region : after.regions)
-    std::erase_if(region.shards,
-                  [&](Shard s) { return std::ranges::contains(moved, s); });
+    std::erase_if(region.shards, [&](Shard s) { return std::ranges::contains(moved, s); });
   std::sort(moved.begin(), moved.end());
   for (const Shard shard : moved) after.regions[allocate(after.regions)].shards.push_back(shard);
   if (const auto counts = expect.find("counts_after"))

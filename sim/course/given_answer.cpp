@@ -63,17 +63,20 @@ bool changes_verdict(const GivenAnswer& given, const Quiz& quiz, const Quiz::Ite
 bool has_changed_since_format_1(const Scenario& scenario) {
   // A protocol, or "protocol.parameter" if only the scenarios with that parameter have changed.
   constexpr std::string_view kChanged[] = {
-      "bank", "beam", "journal-store.sync", "load-balancer", "membership", "orchestrator", "pod", "quorum-store.asks",
-      "quorum-store.reads-ask", "quorum-store.sync", "service", "sharding", "status-news", "swim.reconnect", "visits"};
+      "bank",         "beam",     "journal-store.sync", "load-balancer",          "membership",
+      "orchestrator", "pod",      "quorum-store.asks",  "quorum-store.reads-ask", "quorum-store.sync",
+      "service",      "sharding", "status-news",        "swim.reconnect",         "visits"};
   for (const Group& group : scenario.groups)
     for (const StackEntry& layer : group.stack) {
       const ProtocolInfo& protocol = *layer.protocol;
       if (std::ranges::contains(kChanged, protocol.name)) return true;
       for (const auto& [position, value] : layer.parameters)
-        if (std::ranges::contains(kChanged, protocol.name + "." + protocol.parameters[position].name)) return true;
+        if (std::ranges::contains(kChanged, protocol.name + "." + protocol.parameters[position].name))
+          return true;
     }
   return std::ranges::any_of(scenario.timeline, [](const Step& step) {
-    return effect_of(step.verb) == VerbEffect::sets_parameters || effect_of(step.verb) == VerbEffect::removes_nodes;
+    return effect_of(step.verb) == VerbEffect::sets_parameters ||
+           effect_of(step.verb) == VerbEffect::removes_nodes;
   });
 }
 

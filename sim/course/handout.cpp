@@ -25,9 +25,7 @@ namespace {
 
 constexpr bool names_all_extensions(std::string_view sentence) {
   return std::all_of(std::begin(kProgramLanguages), std::end(kProgramLanguages),
-                     [&](const ProgramLanguage& language) {
-                       return sentence.contains(language.extension);
-                     });
+                     [&](const ProgramLanguage& language) { return sentence.contains(language.extension); });
 }
 static_assert(names_all_extensions(words::no_program.en) && names_all_extensions(words::no_program.es));
 
@@ -247,8 +245,10 @@ std::expected<GivenAnswer, UserText> program_answer(const std::string& file) {
   const auto* const language = std::ranges::find(kProgramLanguages, extension, &ProgramLanguage::extension);
   if (language == std::end(kProgramLanguages)) return std::unexpected(say(words::no_program));
   if (!text && text.error().kind == ReadError::Kind::not_text)
-    return std::unexpected(in_both([&](Language in) { return problem_of(printable(file), text.error()).to_text(in); }));
-  if (source.empty() || loads_neighbour(source, file, *language)) return std::unexpected(say(words::no_program));
+    return std::unexpected(
+        in_both([&](Language in) { return problem_of(printable(file), text.error()).to_text(in); }));
+  if (source.empty() || loads_neighbour(source, file, *language))
+    return std::unexpected(say(words::no_program));
   return GivenAnswer{.option_id = extension, .answer = both(source)};
 }
 

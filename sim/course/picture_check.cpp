@@ -36,8 +36,7 @@ constexpr unsigned kRawXml = pugi::parse_cdata | pugi::parse_comments | pugi::pa
 /// Checks the rules of XML that pugixml does not enforce.
 class StrictXml : public pugi::xml_tree_walker {
  public:
-  explicit StrictXml(std::string_view svg)
-      : has_own_entities_(svg.contains("<!ENTITY")) {}
+  explicit StrictXml(std::string_view svg) : has_own_entities_(svg.contains("<!ENTITY")) {}
 
   bool for_each(pugi::xml_node& node) override {
     offset = node.offset_debug();
@@ -116,8 +115,7 @@ std::string completed_svg(std::string svg) {
   if (root.attribute("xmlns").empty()) added += " xmlns=\"http://www.w3.org/2000/svg\"";
   if (root.attribute("xmlns:xlink").empty() && svg.contains("xlink:"))
     added += " xmlns:xlink=\"http://www.w3.org/1999/xlink\"";
-  const bool has_font =
-      std::string_view(root.attribute("style").value()).contains("font-size");
+  const bool has_font = std::string_view(root.attribute("style").value()).contains("font-size");
   if (root.attribute("font-size").empty() && !has_font) added += " font-size=\"16\"";
   return svg.insert(static_cast<std::size_t>(root.offset_debug()) + std::string_view("svg").size(), added);
 }

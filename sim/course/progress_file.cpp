@@ -115,8 +115,7 @@ class ProgressReader {
   /// Whether it is an object. An unknown key counts as damage, because the next write would drop it.
   bool has_keys(const Json& object, std::initializer_list<std::string_view> keys) {
     if (!expect(object.is_object())) return false;
-    for (const JsonMember& member : object.members())
-      expect(std::ranges::contains(keys, member.key));
+    for (const JsonMember& member : object.members()) expect(std::ranges::contains(keys, member.key));
     return true;
   }
   const Json* find(const Json& object, std::string_view key, JsonKind kind) {

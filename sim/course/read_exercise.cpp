@@ -61,9 +61,8 @@ Puzzle::Setting::Option read_option(FileReader& reader, const Spot& spot) {
   if (value == nullptr || spot->find("title") == nullptr) {
     const std::string text = setting_text(spot.json());
     const QuantityOrError read = parse_quantity(text);
-    return {read && read->unit == Unit::duration
-                ? both(duration_of(*read))
-                : both(with_space_before_unit(text, read.has_value())),
+    return {read && read->unit == Unit::duration ? both(duration_of(*read))
+                                                 : both(with_space_before_unit(text, read.has_value())),
             text};
   }
   const KeyInfo keys[] = {{"title"}, {"value"}};
@@ -158,9 +157,7 @@ Programming read_programming(FileReader& reader, const ObjectReader& object, Run
 std::string next_gap(const Exercise& exercise) { return fmt::format("{{{}}}", exercise.varied.size()); }
 
 int languages_with_next_gap(const Exercise& exercise) {
-  const auto count = [&](const std::string& text) {
-    return !text.contains(next_gap(exercise)) ? 0 : 1;
-  };
+  const auto count = [&](const std::string& text) { return !text.contains(next_gap(exercise)) ? 0 : 1; };
   return count(exercise.pattern.en) + count(exercise.pattern.es);
 }
 

@@ -46,8 +46,7 @@ UserText FileReader::text_at(const ObjectReader& object, std::string_view key) {
 
 UserText FileReader::read_markup(const Spot& spot) {
   const UserText text = in_both_languages(read_user_text(spot));
-  if (!has_markup && (text.en.contains("**") || text.en.contains("```")))
-    warning(spot, say(kMarkupAsText));
+  if (!has_markup && (text.en.contains("**") || text.en.contains("```"))) warning(spot, say(kMarkupAsText));
   return has_markup ? text : as_markup(text);
 }
 

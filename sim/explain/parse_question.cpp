@@ -369,8 +369,7 @@ std::optional<WhySubject> stated_subject(const std::string& text, const Blueprin
   if (const FaultId fault = fault_named(text, blueprint); fault != kNoFault) return fault;
   const auto number = expectation_called(text, blueprint);
   // What happened is told in sentences: a word that was mistyped need not wait for the run.
-  if (!number && !on_one_line(text).contains(' ') && !mark_called(text, blueprint))
-    refuse(text, blueprint);
+  if (!number && !on_one_line(text).contains(' ') && !mark_called(text, blueprint)) refuse(text, blueprint);
   if (number) return ExpectationIndex{*number - 1};
   return {};
 }

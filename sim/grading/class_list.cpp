@@ -266,9 +266,7 @@ class ListReader {
     };
     if (2 * std::ranges::count_if(rows, is_no_name) > std::ssize(rows))
       table_.ask_for_column(say(kFewNames, shown(titles[own])));
-    const auto is_one_word = [](const ListedRow& row) {
-      return !row.person.name.contains(' ');
-    };
+    const auto is_one_word = [](const ListedRow& row) { return !row.person.name.contains(' '); };
     if (own != table_.identifier_column() && 2 * std::ranges::count_if(rows, is_one_word) <= std::ssize(rows))
       return;
     const auto is_name = [](const std::string& cell) {

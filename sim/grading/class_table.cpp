@@ -47,9 +47,8 @@ ColumnKind kind_of_column(const std::string& title) {
   if (words.size() == 1 && (words[0] == "identifier" || words[0] == "identificador"))
     return ColumnKind::identifier;
   const auto take = [&](std::string_view list) {
-    return std::erase_if(words, [&](const std::string& word) {
-             return list.contains(" " + word + " ");
-           }) != 0;
+    return std::erase_if(words, [&](const std::string& word) { return list.contains(" " + word + " "); }) !=
+           0;
   };
   // "Apellido1", "2º apellido"
   std::size_t ordinals = 0;
@@ -135,8 +134,7 @@ ClassTable::ClassTable(const std::string& file, const std::string& name_column) 
   if (std::error_code error; !std::filesystem::exists(file, error) && !error)
     throw BadInput(printable(file), say(kFileMissing));
   auto text = course::saved_text(file, kLargestList);
-  if (!text)
-    throw BadInput(printable(file), say(kNoClassList), say(kNoClassListHint));
+  if (!text) throw BadInput(printable(file), say(kNoClassList), say(kNoClassListHint));
   text_ = std::move(*text);
   find_titles([](const course::Cells& titles) {
     NameColumns found = name_columns_in(titles);

@@ -86,9 +86,7 @@ bool is_untouched(const SourceFile& file, const labs::Lab& lab) {
 void rank_candidates(std::vector<const SourceFile*>& files, const labs::Lab& lab) {
   const std::vector<std::string> protocols = lab.protocols();
   const auto rank = [&](const SourceFile* file) {
-    const auto is_mentioned = [&](const std::string& name) {
-      return file->text.contains(name);
-    };
+    const auto is_mentioned = [&](const std::string& name) { return file->text.contains(name); };
     return std::tuple(naming_of(file->path, lab), std::ranges::any_of(protocols, is_mentioned),
                       -depth_of(file->path), file->text.size(), std::string_view(file->path));
   };

@@ -33,7 +33,8 @@ constexpr Text kInLesson{"lesson {0}: {1}", "lección {0}: {1}"};
 constexpr Text kNoExercises{"no file has answers to this student's exercises",
                             "ningún archivo tiene respuestas a sus ejercicios"};
 constexpr Text kNoFile{"handed in nothing", "no ha entregado nada"};
-constexpr Text kUnreadAnswers{"the file with the answers cannot be read", "no se puede leer el archivo con las respuestas"};
+constexpr Text kUnreadAnswers{"the file with the answers cannot be read",
+                              "no se puede leer el archivo con las respuestas"};
 constexpr Text kExerciseChanged{
     "the exercise or netsplit has changed since the assignment was made; today's runs count",
     "el ejercicio o netsplit ha cambiado desde que se creó la tarea; cuentan las ejecuciones de hoy"};
@@ -175,7 +176,8 @@ void add_item(Marks& marks, const Marks::Item& item, const Submissions& submissi
   for (std::size_t i = 0; i < marks.students.size(); ++i) {
     Marks::Student& student = marks.students[i];
     const bool is_unread = submissions.of_students[student.number - 1].has_unread_file;
-    const Mark& mark = student.marks.emplace_back(is_unread ? Mark{0, say(kUnreadAnswers), Mark::State::unmarked} : mark_of(i));
+    const Mark& mark = student.marks.emplace_back(
+        is_unread ? Mark{0, say(kUnreadAnswers), Mark::State::unmarked} : mark_of(i));
     student.points += mark.share * item.points;
     if (!mark.remark.empty()) student.remarks.push_back(say(kInLesson, item.lesson, mark.remark));
   }
@@ -240,9 +242,7 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
       });
     }
     if (assigned.digest.empty()) continue;
-    if (has_changed[position])
-      marks.remarks.push_back(say(kInLesson, lesson.number,
-                                  say(kExerciseChanged)));
+    if (has_changed[position]) marks.remarks.push_back(say(kInLesson, lesson.number, say(kExerciseChanged)));
     const std::vector<Marks::Item> items = exercise_items(lesson);
     for (std::size_t part = 0; part < items.size(); ++part)
       add_item(marks, items[part], submissions,

@@ -70,8 +70,8 @@ std::vector<std::string_view> tokens_of(const SourceFile& file) {
 /// Strings count as names, because they name messages, timers and saved values.
 std::string_view without_name(std::string_view token) {
   if (token[0] == '"' || token[0] == '\'') return "\"";
-  const bool is_name = is_in_word(token[0]) && !is_digit(token[0]) &&
-                       !kFixedWords.contains(" " + std::string(token) + " ");
+  const bool is_name =
+      is_in_word(token[0]) && !is_digit(token[0]) && !kFixedWords.contains(" " + std::string(token) + " ");
   return is_name ? "_" : token;
 }
 

@@ -31,8 +31,7 @@ bool is_formula(const std::string& cell) {
 
 /// Moodle's clean_param_value_file() removes these characters from the folder of a group.
 std::string as_folder_name(std::string name) {
-  std::erase_if(name,
-                [](char c) { return std::string_view(R"(&<>"`|':\/)").contains(c); });
+  std::erase_if(name, [](char c) { return std::string_view(R"(&<>"`|':\/)").contains(c); });
   return name;
 }
 

@@ -50,9 +50,7 @@ Duration longest_usual_delay(const StormSetting& setting) {
 }
 
 bool is_independent(const Step& step, const Blueprint& blueprint) {
-  const auto depends_on_it = [&](const Step& other) {
-    return std::ranges::contains(other.unless, step.id);
-  };
+  const auto depends_on_it = [&](const Step& other) { return std::ranges::contains(other.unless, step.id); };
   return step.moment.kind == Moment::Kind::at && step.unless.empty() &&
          !blueprint.waiting_for.contains(step.id) &&
          std::ranges::none_of(blueprint.scenario.timeline, depends_on_it);

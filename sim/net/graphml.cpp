@@ -214,7 +214,8 @@ std::vector<Edge> GraphmlGraph::linked() const {
 }
 
 GraphmlOrError read_graphml(std::string_view text) {
-  if (text.size() > kMostGraphmlBytes) return std::unexpected(GraphmlError{say(kGraphmlTooLarge, kMostGraphmlBytes >> 20), 0});
+  if (text.size() > kMostGraphmlBytes)
+    return std::unexpected(GraphmlError{say(kGraphmlTooLarge, kMostGraphmlBytes >> 20), 0});
   try {
     if (const std::string gml = gml_of(text); !gml.empty()) return read_gml(gml);
     XmlText xml(text);

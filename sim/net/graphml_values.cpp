@@ -132,8 +132,7 @@ bool may_be_a_value(std::string_view text) {
       while (unit_end < rest.size() && (is_letter(rest[unit_end]) || rest[unit_end] == '/')) ++unit_end;
       const std::string_view value = rest.substr(0, unit_end);
       for (const Unit unit : {Unit::duration, Unit::bandwidth})
-        if (is_letter(value.back()) && read_outside_quantity(value, unit).has_value())
-          return true;
+        if (is_letter(value.back()) && read_outside_quantity(value, unit).has_value()) return true;
     }
     begins_word = !is_letter(text[i]) && !is_digit(text[i]) && text[i] != '.' && text[i] != '-';
   }

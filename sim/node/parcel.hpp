@@ -118,8 +118,9 @@ std::uint32_t wire_bytes(const M& message) {
   else if constexpr (CarriesParcel<M>)
     return static_cast<std::uint32_t>(sizeof(M) - sizeof(Parcel)) + message.parcel.bytes();
   else {
-    static_assert(std::is_trivially_destructible_v<M>,
-                  "netsplit: define wire_bytes() in this message. The size of a container differs between platforms");
+    static_assert(
+        std::is_trivially_destructible_v<M>,
+        "netsplit: define wire_bytes() in this message. The size of a container differs between platforms");
     return std::is_empty_v<M> ? 1U : static_cast<std::uint32_t>(sizeof(M));
   }
 }

@@ -41,8 +41,7 @@ class AnswerReader {
     const bool is_negative = take("-");
     if (!is_negative) take("+");
     if (units_.contains("$") && take("$")) skip_spaces();
-    const auto size =
-        is_time() && rest_.contains(':') ? minutes_and_seconds() : pieces();
+    const auto size = is_time() && rest_.contains(':') ? minutes_and_seconds() : pieces();
     if (!size || !std::isfinite(*size) || *size >= kLargestAnswer) return {};
     return std::llround(is_negative ? -*size : *size);
   }

@@ -145,8 +145,7 @@ std::optional<Complaint> explain_foreign_file(std::string_view text) {
   if (is_edn(text)) return Complaint{{}, say(kEdn), say(kEdnHint)};
   if (begins(text, "{\"t\":")) return Complaint{{}, say(kTraceFile), say(kTraceFileHint)};
   if (text[0] == '{' || text[0] == '[') return std::nullopt;
-  if (text.contains("--legend)"))
-    return Complaint{{}, say(kTextReport), say(kTextReportHint)};
+  if (text.contains("--legend)")) return Complaint{{}, say(kTextReport), say(kTextReportHint)};
   if (const std::size_t at = text.find("curl: ("); at != std::string_view::npos) {
     std::string_view rest = text.substr(at);
     return Complaint{{}, say(kCurlFailed, shown(take_line(rest), 120)), {}};

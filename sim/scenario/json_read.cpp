@@ -265,11 +265,13 @@ namespace {
 
 /// Refuses bytes that are plainly no JSON, before they are parsed.
 std::expected<std::string, Complaint> text_of_json(std::string_view bytes) {
-  if (bytes.size() > kLargestFile) return std::unexpected(Complaint{{}, larger_than(kLargestFile).message, {}});
+  if (bytes.size() > kLargestFile)
+    return std::unexpected(Complaint{{}, larger_than(kLargestFile).message, {}});
   if (bytes.starts_with("SQLite format 3"))
     return std::unexpected(Complaint{{}, say(kFileDatabase), say(kFileDatabaseHint)});
   auto text = decode_text(bytes);
-  if (!text) return std::unexpected(Complaint{{text.error().line, 0}, text.error().message, text.error().hint});
+  if (!text)
+    return std::unexpected(Complaint{{text.error().line, 0}, text.error().message, text.error().hint});
   if (trimmed(*text).empty()) return std::unexpected(Complaint{{}, say(kFileEmpty), {}});
   return std::move(*text);
 }

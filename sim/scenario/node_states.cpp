@@ -60,8 +60,7 @@ std::optional<StateField> find_state(const Group& group, std::string_view state)
   for (std::size_t height = group.stack.size(); height-- > 0;) {
     if (group.stack[height].protocol == nullptr) continue;
     for (const ObservationInfo& field : group.stack[height].protocol->observations)
-      if ((field.type == ValueType::flag && field.name == state) ||
-          std::ranges::contains(field.words, state))
+      if ((field.type == ValueType::flag && field.name == state) || std::ranges::contains(field.words, state))
         return StateField{height, &field};
   }
   return {};

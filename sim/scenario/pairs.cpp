@@ -156,15 +156,17 @@ PairsOrError pairs_in(std::string_view text, const NodeNames& names, PairForms f
   if (bad != operators.end()) {
     const bool mixed = is_allowed(bad->kind, forms);
     return std::unexpected(TextError{bad->offset,
-                     mixed ? say(kPairsMixed, word_of_kind(pairs.kind), word_of_kind(bad->kind))
-                           : say(kPairsFormRefused, word_of_kind(bad->kind)),
-                     mixed ? UserText{} : expected(forms)});
+                                     mixed
+                                         ? say(kPairsMixed, word_of_kind(pairs.kind), word_of_kind(bad->kind))
+                                         : say(kPairsFormRefused, word_of_kind(bad->kind)),
+                                     mixed ? UserText{} : expected(forms)});
   }
   if (pairs.kind != Pairs::Kind::sides && operators.size() > 1) {
     return std::unexpected(TextError{operators[1].offset, say(kPairsTwoOnly, word_of_kind(pairs.kind)), {}});
   }
   if (operators.size() >= kMostSides) {
-    return std::unexpected(TextError{operators[kMostSides - 1].offset, say(kPairsTooManySides, kMostSides), {}});
+    return std::unexpected(
+        TextError{operators[kMostSides - 1].offset, say(kPairsTooManySides, kMostSides), {}});
   }
   std::vector<std::size_t> offsets;
   std::size_t begin = 0;
@@ -181,7 +183,8 @@ PairsOrError pairs_in(std::string_view text, const NodeNames& names, PairForms f
                       std::min(text.substr(begin, end - begin).find_first_not_of(" \t"), end - begin));
     if (i < operators.size()) begin = end + operators[i].length;
   }
-  if (auto error = overlap(pairs.sides, offsets, names, pairs.kind != Pairs::Kind::sides)) return std::unexpected(*error);
+  if (auto error = overlap(pairs.sides, offsets, names, pairs.kind != Pairs::Kind::sides))
+    return std::unexpected(*error);
   if (auto error = check_rest(pairs.sides, offsets, names)) return std::unexpected(*error);
   return pairs;
 }

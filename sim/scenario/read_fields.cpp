@@ -71,8 +71,7 @@ std::optional<Duration> configured_time(const Spot& spot, const FieldInfo& field
     if (!text.ends_with(word)) continue;
     const auto read = parse_quantity(std::string(text.substr(0, text.size() - word.size())).append(unit),
                                      {Unit::duration, false});
-    if (read && duration_of(*read) <= kLongestDraw)
-      return duration_of(*read);
+    if (read && duration_of(*read) <= kLongestDraw) return duration_of(*read);
   }
   return {};
 }

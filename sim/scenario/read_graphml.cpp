@@ -314,8 +314,9 @@ std::optional<TopologyKind> read_graphml_topology(Reading& reading, const Spot& 
   reading.scenario.topology_file = (beside / *name).string();
   const auto read = read_graphml_file(beside / *name);
   if (!read) {
-    reading.error(spot, read.error().line == 0 ? say(kGraphFile, shown(*name), read.error().what)
-                                         : say(kGraphLine, shown(*name), read.error().line, read.error().what));
+    reading.error(spot, read.error().line == 0
+                            ? say(kGraphFile, shown(*name), read.error().what)
+                            : say(kGraphLine, shown(*name), read.error().line, read.error().what));
     return {};
   }
   const auto& graph = read.value();

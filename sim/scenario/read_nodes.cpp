@@ -81,8 +81,7 @@ std::optional<std::vector<std::string>> names_of_group(Reading& reading, const O
     if ((*names)->is_array()) return names_in_list(reading, *names, left);
     if (!(*names)->is_string()) return reading.wrong_kind(*names, kKindOfNames), std::nullopt;
     auto parsed = parse_names((*names)->text(), left);
-    if (!parsed)
-      return reading.error_in_text(*names, parsed.error()), std::nullopt;
+    if (!parsed) return reading.error_in_text(*names, parsed.error()), std::nullopt;
     warn_of_hyphen(reading, *names, std::get<0>(parsed));
     return std::get<0>(std::move(parsed));
   }
@@ -148,8 +147,7 @@ std::vector<std::string> read_roles(Reading& reading, const Spot& spot) {
 std::vector<std::string> read_hosts(Reading& reading, const Spot& spot) {
   if (!spot->is_string()) return reading.wrong_kind(spot, kKindOfNames), std::vector<std::string>{};
   auto parsed = parse_names(spot->text(), kMostNodes);
-  if (!parsed)
-    return reading.error_in_text(spot, parsed.error()), std::vector<std::string>{};
+  if (!parsed) return reading.error_in_text(spot, parsed.error()), std::vector<std::string>{};
   return std::get<0>(std::move(parsed));
 }
 

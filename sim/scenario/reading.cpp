@@ -193,8 +193,7 @@ std::optional<std::int64_t> Reading::read_quantity(const Spot& spot, Unit unit, 
   if (!spot->is_string() && !spot->is_number()) return wrong_kind(spot, name_of(unit)), std::nullopt;
   const auto read = spot->is_string() ? parse_quantity(spot->text(), QuantityRules{unit, may_be_negative})
                                       : from_number(spot->number(), unit);
-  if (!read)
-    return error(spot, describe(read.error())), std::nullopt;
+  if (!read) return error(spot, describe(read.error())), std::nullopt;
   return read->value;
 }
 
@@ -331,7 +330,8 @@ std::optional<Pairs> Reading::read_pairs_in_key(const Spot& spot, PairForms form
   return read_pairs_text(spot, spot.key(), forms);
 }
 
-ObjectReader::ObjectReader(Reading& reading, const Spot& spot, std::span<const KeyInfo> keys, OtherKeys others)
+ObjectReader::ObjectReader(Reading& reading, const Spot& spot, std::span<const KeyInfo> keys,
+                           OtherKeys others)
     : spot_(spot), is_object_(spot->is_object()) {
   if (!is_object_) {
     reading.wrong_kind(spot, sentence::kind_of_object);

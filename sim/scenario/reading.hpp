@@ -142,7 +142,8 @@ class Reading {
 class ObjectReader {
  public:
   enum class OtherKeys : std::uint8_t { refused, ignored };
-  ObjectReader(Reading& reading, const Spot& spot, std::span<const KeyInfo> keys, OtherKeys others = OtherKeys::refused);
+  ObjectReader(Reading& reading, const Spot& spot, std::span<const KeyInfo> keys,
+               OtherKeys others = OtherKeys::refused);
   /// Whether it is an object at all.
   explicit operator bool() const { return is_object_; }
   std::optional<Spot> find(std::string_view key) const;

@@ -121,8 +121,7 @@ std::string scenario_path(const std::string& word) {
     }
   }
   if (const fs::path file = file_here(word); !file.empty()) return file.string();
-  if (!home || word.contains('#') || (name.has_extension() && name.extension() != ".json"))
-    return word;
+  if (!home || word.contains('#') || (name.has_extension() && name.extension() != ".json")) return word;
 
   fs::path plain = names_folder ? name.lexically_relative(kFolder) : name;
   const std::string typed = plain.replace_extension().generic_string();
@@ -158,8 +157,7 @@ bool names_scenario(const std::string& word) {
 
 std::string example_path(const std::string& word) {
   const auto home = shipped_scenarios();
-  if (!home || is_there(word) || !word.starts_with("docs/examples/"))
-    return word;
+  if (!home || is_there(word) || !word.starts_with("docs/examples/")) return word;
   const fs::path shipped = fs::path(*home).parent_path() / word;
   return is_there(shipped) ? shipped.string() : word;
 }

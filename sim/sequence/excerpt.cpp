@@ -26,8 +26,7 @@ TimeWindow read_period(const std::string& text, const std::string& place, SimTim
   const std::size_t dots = text.find("..");
   const auto moment = [&](std::string_view part) {
     const auto parsed = parse_quantity(part, {.wanted = Unit::duration, .allow_negative = false});
-    if (!parsed)
-      throw BadInput(place, describe(parsed.error()), say(kWriteWindow));
+    if (!parsed) throw BadInput(place, describe(parsed.error()), say(kWriteWindow));
     return SimTime{duration_of(parsed.value())};
   };
   if (dots == std::string::npos) throw BadInput(place, say(kNoWindow), say(kWriteWindow));
@@ -41,7 +40,8 @@ TimeWindow read_period(const std::string& text, const std::string& place, SimTim
 NodeSet read_nodes(const std::string& text, const std::string& place, const Blueprint& blueprint) {
   const auto read = parse_selection(text, node_names(blueprint.scenario));
   if (!read)
-    throw BadInput(place, read.error().message, read.error().hint.empty() ? say(kWriteNodes) : read.error().hint);
+    throw BadInput(place, read.error().message,
+                   read.error().hint.empty() ? say(kWriteNodes) : read.error().hint);
   NodeSet nodes = read.value().resolve(blueprint.seed);
   if (nodes.empty()) throw BadInput(place, say(kSelectsNobody, shown(text)), say(kWriteNodes));
   return nodes;

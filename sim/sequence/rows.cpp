@@ -39,8 +39,7 @@ bool is_blank(const Value& value) {
 /// A program's tuple or list is a word with JSON in it.
 bool carries(const std::vector<TraceField>& fields, const Value& value) {
   return value.type == ValueType::word && std::ranges::any_of(fields, [&](const TraceField& field) {
-           return field.value.word == value.word ||
-                  field.value.word.contains('"' + value.word + '"');
+           return field.value.word == value.word || field.value.word.contains('"' + value.word + '"');
          });
 }
 

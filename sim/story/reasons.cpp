@@ -339,8 +339,7 @@ void Story::follow_declared(const Record& r, Reason& reason) const {
          i-- > 0 && marks_[i].time >= missing_.back().since - (r.time - missing_.back().since) / 4;) {
       const std::string& name =
           simulation_.blueprint().protocols[marks_[i].layer.index()]->marks[marks_[i].index].name;
-      if (marks_[i].node != reason.absence->silent ||
-          !(info.comes_of + ",").contains(" " + name + ","))
+      if (marks_[i].node != reason.absence->silent || !(info.comes_of + ",").contains(" " + name + ","))
         continue;
       reason = {.kind = Reason::Kind::mark, .mark = static_cast<std::uint32_t>(i)};
       break;

@@ -63,7 +63,7 @@ bool is_met_by_trouble(const Absence::Share& share) {
 bool is_mark_without_node(const Record& r, const Blueprint& blueprint) {
   return r.kind == RecordKind::mark &&
          !std::ranges::contains(blueprint.protocols[r.layer.index()]->marks[r.index].fields, FieldType::node,
-                            &FieldInfo::type);
+                                &FieldInfo::type);
 }
 
 /// A time during which a fault kept one node from hearing another.

@@ -25,9 +25,8 @@ bool is_about(const ToldMark& mark, const Subjects& subjects, const Blueprint& b
 
 bool is_about(const ToldMark& mark, const NodeSet& nodes, const Blueprint& blueprint) {
   const Subjects own = subjects_of(mark, blueprint);
-  return std::any_of(nodes.begin(), nodes.end(), [&](NodeId node) {
-    return std::ranges::contains(own, blueprint.node_name(node));
-  });
+  return std::any_of(nodes.begin(), nodes.end(),
+                     [&](NodeId node) { return std::ranges::contains(own, blueprint.node_name(node)); });
 }
 
 std::uint32_t trigger_of_step(const Story& story, const Record& begin, const Blueprint& blueprint) {

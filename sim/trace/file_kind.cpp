@@ -100,8 +100,7 @@ std::optional<OtherKind> other_kind_at(const std::string& path, const FileKind& 
   if (path == "-" || !std::filesystem::is_regular_file(path, none)) return {};
   // A link is written through, so the name of its target counts.
   const std::string ending = ending_of(std::filesystem::weakly_canonical(path, none).string());
-  const bool is_shared =
-      std::ranges::contains(kSharedEndings, ending);
+  const bool is_shared = std::ranges::contains(kSharedEndings, ending);
   if (!is_shared && has_word(written.endings, ending)) return {};
   const std::string text = beginning_of(path);
   if (text.empty() || is_own(text)) return {};

@@ -146,7 +146,8 @@ Paper PaperReader::read_entry(const Spot& entry) {
   paper.source = text("source");
   paper.kind = note(entry.json(), "kind");
   paper.where = note(entry.json(), "where");
-  if (const auto parameters = member(keys, "parameters", JsonKind::object)) read_parameters(*parameters, paper);
+  if (const auto parameters = member(keys, "parameters", JsonKind::object))
+    read_parameters(*parameters, paper);
   if (const auto value = keys.find("value")) read_values(*value, paper);
   if (const auto tolerance = member(keys, "tolerance", JsonKind::object)) read_tolerance(*tolerance, paper);
   return paper;
@@ -195,8 +196,7 @@ void PaperReader::read_values(const Spot& value, Paper& paper) {
 }
 
 void PaperReader::add_figure(const Spot& value, std::string name, Paper& paper) {
-  if (!value->is_number())
-    reading_.wrong_kind(value, kind_name(JsonKind::number));
+  if (!value->is_number()) reading_.wrong_kind(value, kind_name(JsonKind::number));
   const double number = value->is_number() ? value->number() : 0.0;
   paper.figures.push_back({std::move(name), number, number, number});
 }

@@ -32,8 +32,8 @@ std::string shown(const NodeSet& set) {
 std::string read(std::string_view text, Rest rest = Rest::refused) {
   const auto result = parse_selection(text, world(), rest);
   if (!result) {
-    std::string said = "!" + std::string(1, static_cast<char>('0' + column_of(text, result.error().offset))) + " " +
-                       result.error().message.en;
+    std::string said = "!" + std::string(1, static_cast<char>('0' + column_of(text, result.error().offset))) +
+                       " " + result.error().message.en;
     if (!result.error().hint.en.empty()) said += "; " + result.error().hint.en;
     REQUIRE_FALSE(result.error().message.es.empty());
     return said;
@@ -42,9 +42,7 @@ std::string read(std::string_view text, Rest rest = Rest::refused) {
   return selection.is_drawn() || selection.has_rest() ? "drawn" : shown(selection.resolve(1));
 }
 
-NodeSelection selection(std::string_view text) {
-  return parse_selection(text, world()).value();
-}
+NodeSelection selection(std::string_view text) { return parse_selection(text, world()).value(); }
 
 }  // namespace
 

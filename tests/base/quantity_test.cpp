@@ -231,9 +231,7 @@ TEST_CASE("the caller decides about the kind of unit and about negative values")
 }
 
 TEST_CASE("bare numbers mean something only as a proportion or a count") {
-  const auto kind = [](double number, Unit unit) {
-    return from_number(number, unit).error().kind;
-  };
+  const auto kind = [](double number, Unit unit) { return from_number(number, unit).error().kind; };
   REQUIRE(from_number(0.01, Unit::proportion).value() == read("1%"));
   REQUIRE(from_number(0.0, Unit::proportion).value() == read("0%"));
   REQUIRE(from_number(1.0, Unit::proportion).value() == read("100%"));

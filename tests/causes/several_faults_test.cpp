@@ -101,8 +101,7 @@ TEST_CASE("trusting one node again does not follow from suspecting another") {
 
 TEST_CASE("the silence of a node that shut down leads to the reason for its shutdown") {
   // SEED
-  const Run run(
-      1210, R"("phi-accrual", "membership", "split-brain", "singleton")", R"(
+  const Run run(1210, R"("phi-accrual", "membership", "split-brain", "singleton")", R"(
       {"name": "stall", "at": "57500ms", "pause": "d", "for": "24s"},
       {"name": "split", "at": "41500ms", "split": "a..b | c..e", "for": "25s"})");
   const std::uint32_t suspects = run.find("c", "suspect", 70, "a");

@@ -17,7 +17,8 @@ std::string error_in(const std::string& text) {
   const auto vocabulary = make_vocabulary();
   const auto claim = parse_claim(text, *vocabulary);
   if (!claim) {
-    return fmt::format("{}: {}; {}", column_of(text, claim.error().offset), claim.error().message.en, claim.error().hint.en);
+    return fmt::format("{}: {}; {}", column_of(text, claim.error().offset), claim.error().message.en,
+                       claim.error().hint.en);
   }
   return "";
 }
@@ -209,7 +210,8 @@ TEST_CASE("a word that a field never holds is an error; a field of free text is 
   const auto error = [&](const std::string& text) {
     const auto claim = parse_claim(text, vocabulary);
     return claim ? ""
-                            : fmt::format("{}: {}; {}", claim.error().offset, claim.error().message.en, claim.error().hint.en);
+                 : fmt::format("{}: {}; {}", claim.error().offset, claim.error().message.en,
+                               claim.error().hint.en);
   };
   CHECK(error("a.status == upp") == "12: a.status is never \"upp\"; did you mean up?");
   CHECK(error("all of member: status != jonning") ==
@@ -377,9 +379,7 @@ TEST_CASE("a hostile claim is refused in bounded depth and length") {
 
 TEST_CASE("a measure is a number or a flag") {
   const auto vocabulary = make_vocabulary();
-  const auto works = [&](const char* text) {
-    return parse_measure(text, *vocabulary).has_value();
-  };
+  const auto works = [&](const char* text) { return parse_measure(text, *vocabulary).has_value(); };
   CHECK(works("messages.sent"));
   CHECK(works("p99(register.latency)"));
   CHECK(works("count(promote by a)"));
@@ -397,9 +397,7 @@ TEST_CASE("a measure is a number or a flag") {
 
 TEST_CASE("moments are times, faults, their ends and marks, with a number") {
   const auto vocabulary = make_vocabulary();
-  const auto moment = [&](const char* text) {
-    return parse_moment(text, *vocabulary).value();
-  };
+  const auto moment = [&](const char* text) { return parse_moment(text, *vocabulary).value(); };
   CHECK(moment("20s").time == at(20));
   CHECK(moment("cut").kind == WindowMoment::Kind::fault);
   CHECK(moment("cut").fault == kCut);
@@ -413,8 +411,9 @@ TEST_CASE("moments are times, faults, their ends and marks, with a number") {
 
   const auto error = [&](const char* text) {
     const auto parsed = parse_moment(text, *vocabulary);
-    return !parsed ? fmt::format("{}: {}; {}", parsed.error().offset, parsed.error().message.en, parsed.error().hint.en)
-                 : std::string();
+    return !parsed ? fmt::format("{}: {}; {}", parsed.error().offset, parsed.error().message.en,
+                                 parsed.error().hint.en)
+                   : std::string();
   };
   CHECK(error("").find("no time, fault or mark") != std::string::npos);
   CHECK(error("cutt").find("did you mean cut?") != std::string::npos);

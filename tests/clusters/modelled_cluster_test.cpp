@@ -87,7 +87,8 @@ std::unique_ptr<Simulation> begun(const Json& scenario, const std::vector<std::s
   const std::string text = to_pretty_json(scenario);
   const auto json = read_json(text, "fault.json", problems);
   REQUIRE(json);
-  const auto blueprint = ScenarioFile("fault.json", *json).blueprint(make_registry(), overrides, {}, problems);
+  const auto blueprint =
+      ScenarioFile("fault.json", *json).blueprint(make_registry(), overrides, {}, problems);
   INFO(text);
   INFO(problems.to_text(Language::english));
   REQUIRE(blueprint);

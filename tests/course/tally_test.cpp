@@ -96,8 +96,8 @@ TEST_CASE("a table counts the same after a spreadsheet has saved it") {
   const std::string latin1 = everywhere(clean, "ó", "\xF3");
   std::string utf16 = "\xFF\xFE";
   for (const char letter : everywhere(latin1, ";", "\t")) utf16 += {letter, '\0'};
-  for (const std::string& saved : {everywhere(clean, "\"", ""), everywhere(clean, "\r\n", "\r"),
-                                   utf16, "sep=;\r\n" + clean + ";;;;;;;\r\n"}) {
+  for (const std::string& saved : {everywhere(clean, "\"", ""), everywhere(clean, "\r\n", "\r"), utf16,
+                                   "sep=;\r\n" + clean + ";;;;;;;\r\n"}) {
     Class c;
     c.hand_in("ana.csv", saved);
     const auto tallies = c.count();

@@ -24,8 +24,8 @@ inline std::vector<TypedAnswer> typed_answers() {
   std::vector<TypedAnswer> all;
   for (const Json& row : table.items()) {
     const Json& truth = *row.find("truth");
-    const Quantity value = truth.is_integer() ? Quantity{Unit::none, truth.integer()}
-                                              : parse_quantity(truth.text()).value();
+    const Quantity value =
+        truth.is_integer() ? Quantity{Unit::none, truth.integer()} : parse_quantity(truth.text()).value();
     for (const char* verdict : {"right", "wrong", "refused"})
       for (const Json& typed : row.find(verdict)->items()) all.push_back({value, typed.text(), verdict});
   }

@@ -16,8 +16,7 @@ namespace {
 /// In our units, or "no: " and why.
 std::string in_ours(std::string_view text, Unit unit, std::string_view counts = {}) {
   const auto quantity = read_outside_quantity(text, unit, counts);
-  if (!quantity)
-    return "no: " + describe(quantity.error(), Language::english);
+  if (!quantity) return "no: " + describe(quantity.error(), Language::english);
   return to_text(quantity.value());
 }
 

@@ -29,8 +29,7 @@ std::vector<std::string> values_around(const Field& field) {
   if (!values.empty() || present.empty()) return values;
   auto read = parse_quantity(present);
   if (const auto count = parse_number<std::int64_t>(present)) read = Quantity{Unit::none, *count};
-  if (!read || read->value <= 0 ||
-      read->value > std::numeric_limits<std::int64_t>::max() / 8)
+  if (!read || read->value <= 0 || read->value > std::numeric_limits<std::int64_t>::max() / 8)
     return {present};
   for (const std::int64_t halves : {1, 2, 4, 8})
     if (const std::int64_t value = read->value * halves / 2; value > 0)

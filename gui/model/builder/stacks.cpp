@@ -261,8 +261,8 @@ void choose(Json& tree, const Blueprint& before, const Parameter& parameter, con
     if (word_in(value_at(tree, path)) != alternative) put_value(tree, path, value);
   for (const Need& need : services_for(parameter)) {
     const Json* timeline = tree.find("timeline");
-    const bool is_named = timeline != nullptr && to_json_text(*timeline).contains(fmt::format(
-                                                     "{}-service", need.protocol));
+    const bool is_named =
+        timeline != nullptr && to_json_text(*timeline).contains(fmt::format("{}-service", need.protocol));
     provide_service(tree, before.scenario, need.protocol, is_named || need.alternative == alternative);
   }
 }

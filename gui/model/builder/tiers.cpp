@@ -295,8 +295,7 @@ void rename_node(Json& tree, const Blueprint& before, NodeId node, const std::st
   // A range such as a..c no longer has the node under its new name, so it becomes a list.
   const std::string text = to_json_text(tree);
   for (std::size_t first = 0; first <= node.index(); ++first)
-    for (std::size_t last = node.index();
-         last < all.size() && text.contains(all[first] + ".."); ++last)
+    for (std::size_t last = node.index(); last < all.size() && text.contains(all[first] + ".."); ++last)
       if (const std::string range = all[first] + ".." + all[last]; text.contains(range))
         rename_set(tree, "", range,
                    fmt::to_string(fmt::join(std::span(all).subspan(first, last - first + 1), ", ")));

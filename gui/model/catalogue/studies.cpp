@@ -89,8 +89,7 @@ batch::Plan usual_faults_plan(const Json& tree, const Tier& members, const Scena
     if (zone == zones.end()) zone = zones.insert(zone, {group.zone});
     zone->count += group.count;
   }
-  if (zones.size() > 1 && !std::ranges::contains(zones, "", &advice::NamedCount::name))
-    request.zones = zones;
+  if (zones.size() > 1 && !std::ranges::contains(zones, "", &advice::NamedCount::name)) request.zones = zones;
   batch::Plan plan;
   advice::Campaign campaign = advice::campaign_for(request, advice::read_cluster(request), {});
   campaign.cluster.programs = scenario.programs;

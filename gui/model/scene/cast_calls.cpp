@@ -39,7 +39,7 @@ void add_message_uses(const Recording& recording, Cast& cast) {
   const std::set<std::string> others = messages_of_other_layers(*cast.blueprint);
   for (const std::string& name : recording.message_names) {
     cast.is_named.push_back(std::ranges::count(scenario.shown_messages, name) +
-                                std::ranges::contains(scenario.shown_protocols, name));
+                            std::ranges::contains(scenario.shown_protocols, name));
     cast.is_hidden.push_back(!scenario.shown_messages.empty() && !cast.is_named.back());
   }
   // A message that carries a parcel has the parcel's name.
@@ -132,8 +132,7 @@ void add_tiers(Cast& cast) {
   for (const Call& call : cast.calls) {
     const Card &caller = cast.cards[call.caller], &callee = cast.cards[call.callee];
     const std::size_t from = caller.group.index(), to = callee.group.index();
-    if ((caller.role == callee.role && rank_of(caller.role) != 1) ||
-        std::ranges::contains(callees[from], to))
+    if ((caller.role == callee.role && rank_of(caller.role) != 1) || std::ranges::contains(callees[from], to))
       continue;
     std::vector<std::size_t> raised = tiers;
     std::vector<std::pair<std::size_t, std::size_t>> open{{from, to}};

@@ -26,7 +26,9 @@ constexpr Text kNoFiles{"a page cannot read other files: write the links into th
 
 }  // namespace
 
-GraphmlOrError read_graphml_file(const std::filesystem::path&) { return std::unexpected(GraphmlError{say(kNoFiles), 0}); }
+GraphmlOrError read_graphml_file(const std::filesystem::path&) {
+  return std::unexpected(GraphmlError{say(kNoFiles), 0});
+}
 
 /// The page has already unpacked gzip.
 UserText logs::unpack(const std::string& name, std::istream& input, const FileReader& read) {

@@ -50,7 +50,8 @@ std::string shipped_engine(const LoadedPrograms& programs);
 std::string fill_page(std::string_view markup, const std::map<std::string_view, std::string>& gaps);
 
 /// What each page says about a file that textOfFile() refuses. {0}: its name; {1}: the line.
-inline constexpr Text kFileIsNoText{"{0}, line {1}: this is not text in UTF-8. Save the file as UTF-8.",
-                                    "{0}, línea {1}: esto no es texto en UTF-8. Guarde el archivo como UTF-8."};
+inline constexpr Text kFileIsNoText{
+    "{0}, line {1}: this is not text in UTF-8. Save the file as UTF-8.",
+    "{0}, línea {1}: esto no es texto en UTF-8. Guarde el archivo como UTF-8."};
 
 }  // namespace netsplit::gui

@@ -1,8 +1,8 @@
 #include "gui/web/sites/course_data.hpp"
 
+#include <fmt/format.h>
 #include <boost/archive/iterators/base64_from_binary.hpp>
 #include <boost/archive/iterators/transform_width.hpp>
-#include <fmt/format.h>
 
 #include <cmath>
 #include <cstdint>

@@ -4,7 +4,6 @@
 #include <QMenu>
 #include <QStatusBar>
 
-
 #include "gui/model/edit/message_edits.hpp"
 #include "gui/model/playback/time_text.hpp"
 #include "gui/window/course/course_view.hpp"

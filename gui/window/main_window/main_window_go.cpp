@@ -9,7 +9,6 @@
 #include <QStatusBar>
 #include <QTimer>
 
-
 #include "gui/model/edit/draft.hpp"
 #include "gui/model/edit/setup.hpp"
 #include "gui/model/playback/time_text.hpp"

@@ -205,8 +205,7 @@ Cause Walker::cause_of_stop(RowId stop) {
   // The node or its supervisor has decided it.
   const Cause earlier = cause_of_change(at(stop).parent);
   cause.fault = earlier.fault;
-  if (earlier.is_found())
-    cause.stages.append_range(earlier.stages);
+  if (earlier.is_found()) cause.stages.append_range(earlier.stages);
   return cause;
 }
 

@@ -44,8 +44,7 @@ void check_report_folder(const std::string& folder) {
   if (std::filesystem::is_regular_file(folder + "/report.html", none))
     std::ifstream(folder + "/report.html").read(start.data(), std::ssize(start));
   // A report beside a plan belongs to a comparison.
-  if (!start.contains(clusters::kReportGenerator) ||
-      std::filesystem::exists(folder + "/plan.json", none))
+  if (!start.contains(clusters::kReportGenerator) || std::filesystem::exists(folder + "/plan.json", none))
     throw BadInput("--out " + printable(folder), say(kOtherReport));
 }
 

@@ -190,8 +190,8 @@ class Checker {
     }
     if (is_static_) return {true, exit_code::as_stated, ""};
     const Interrupts interrupts;
-    const auto done = apart([&] { return to_bytes(run(blueprint)); },
-                            [] { return Interrupts::signal() == 0; });
+    const auto done =
+        apart([&] { return to_bytes(run(blueprint)); }, [] { return Interrupts::signal() == 0; });
     signal_ = Interrupts::signal();
     if (!done || signal_ != 0) return {};
     if (done->mishap && is_of_machine(done->mishap->kind)) {

@@ -72,8 +72,7 @@ std::optional<hunt::StormOptions> take_storm(std::vector<hunt::Kind>& kinds) {
   using hunt::Kind;
   const std::size_t before = kinds.size();
   const auto take = [&](Kind kind) { return std::erase(kinds, kind) != 0; };
-  hunt::StormOptions options{.is_wide = take(Kind::wide_storm),
-                             .repeats_commands = take(Kind::commands)};
+  hunt::StormOptions options{.is_wide = take(Kind::wide_storm), .repeats_commands = take(Kind::commands)};
   take(Kind::storm);
   if (take(Kind::series)) options.kinds.push_back(hunt::StormKind::series);
   if (take(Kind::quick_rounds)) options.kinds.push_back(hunt::StormKind::quick_rounds);

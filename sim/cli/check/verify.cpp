@@ -153,8 +153,10 @@ int verify_run(const Claimed& claimed, const Overrides& further, const Terminal&
           format(language, sentence::golden_mismatch, printable(claimed.file), what, found, expected) + "\n");
   };
   // The hash in a report of 0.1.0 can cover texts that were edited since. An equal run is then enough.
-  const bool has_texts_in_hash = claimed.writer && claimed.writer->version == "0.1.0" && simulation.fingerprint() == claimed.fingerprint;
-  if (claimed.scenario_hash && !has_texts_in_hash && !file.has_hash(*claimed.scenario_hash, claimed.overrides, blueprint->scenario))
+  const bool has_texts_in_hash =
+      claimed.writer && claimed.writer->version == "0.1.0" && simulation.fingerprint() == claimed.fingerprint;
+  if (claimed.scenario_hash && !has_texts_in_hash &&
+      !file.has_hash(*claimed.scenario_hash, claimed.overrides, blueprint->scenario))
     compare(sentence::verify_scenario, hex_groups(blueprint->scenario.hash),
             hex_groups(*claimed.scenario_hash));
   compare(sentence::verify_fingerprint, hex_groups(simulation.fingerprint()),

@@ -24,7 +24,8 @@ std::string other_build_line(const FileWriter& writer, Language language) {
 std::string changes_line(const FileWriter& writer, Language language) {
   if (other_build_line(writer, language).empty()) return {};
   const bool has_changed_sources = is_modified(writer.commit) || is_modified(commit());
-  return std::string((writer.version == version() && has_changed_sources ? kChangesOfSources : kSeeChangelog).in(language));
+  return std::string(
+      (writer.version == version() && has_changed_sources ? kChangesOfSources : kSeeChangelog).in(language));
 }
 
 }  // namespace netsplit::cli

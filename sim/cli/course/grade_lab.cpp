@@ -74,7 +74,7 @@ std::vector<std::size_t> rows_of_owner(const grading::Worksheet& worksheet, cons
   if (std::vector<std::size_t> members = worksheet.members_of(owner.name); !members.empty()) return members;
   if (const auto row = listed.with_number(owner.participant);
       row && course::plain_name(owner.name + " " + owner.participant)
-                     .contains(course::plain_name(worksheet.people()[*row].name)))
+                 .contains(course::plain_name(worksheet.people()[*row].name)))
     return {*row};
   const std::vector<std::size_t> named = listed.with_name(owner, course::Likeness::rotated);
   return named.size() == 1 ? named : std::vector<std::size_t>{};
@@ -123,7 +123,8 @@ std::uint64_t hidden_seed(const std::filesystem::path& folder) {
 
 UserText remark_on_seed(const std::filesystem::path& folder) {
   const std::string drawn_by = read_text_file((folder / kSeedVersionFile).string()).value_or("");
-  return trimmed(drawn_by) == version() ? UserText{} : say(kOlderSeed, printable((folder / "seed.txt").string()));
+  return trimmed(drawn_by) == version() ? UserText{}
+                                        : say(kOlderSeed, printable((folder / "seed.txt").string()));
 }
 
 int grade_lab(const Arguments& arguments, const Terminal& terminal) {

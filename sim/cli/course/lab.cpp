@@ -26,8 +26,9 @@ namespace {
 constexpr Text kNoLab{"there is no such lab", "no existe esa práctica"};
 constexpr Text kTwoLabs{"a shipped lab and a folder here have this name",
                         "una práctica incluida y una carpeta de aquí tienen este nombre"};
-constexpr Text kTwoLabsHint{"write ./{} for the folder. For the shipped lab, rename the folder",
-                            "escriba ./{} para usar la carpeta. Para usar la práctica incluida, cambie el nombre de la carpeta"};
+constexpr Text kTwoLabsHint{
+    "write ./{} for the folder. For the shipped lab, rename the folder",
+    "escriba ./{} para usar la carpeta. Para usar la práctica incluida, cambie el nombre de la carpeta"};
 constexpr Text kNoLabHint{"name a folder with a lab.json, or a shipped lab: netsplit lab",
                           "indique una carpeta con un lab.json o una práctica incluida: netsplit lab"};
 constexpr Text kLabHasCheck{"this lab has a check, {}, which would run with your rights",

@@ -58,9 +58,7 @@ std::vector<std::string> literal_words(const Command& command) {
 
 std::string_view names_for(const Command& command) {
   if (!command.names.empty()) return command.names;
-  const auto takes = [&](std::string_view placeholder) {
-    return command.usage.contains(placeholder);
-  };
+  const auto takes = [&](std::string_view placeholder) { return command.usage.contains(placeholder); };
   return takes("FILE") || takes("SCENARIO") ? "scenarios" : "";
 }
 

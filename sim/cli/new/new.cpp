@@ -103,9 +103,7 @@ void check_name(const std::string& name) {
   if (name.size() > kLongestName) throw BadInput("new", say(kNewNameLong, kLongestName));
 }
 
-std::string text_of(const fs::path& path) {
-  return read_file(path.string()).value_or("");
-}
+std::string text_of(const fs::path& path) { return read_file(path.string()).value_or(""); }
 
 bool has_whole_word(std::string_view text, std::string_view word) {
   const auto is_letter = [](char c) {
@@ -296,7 +294,8 @@ std::string with_course_name(const std::string& bytes, const std::string& name) 
   Problems ignored;
   auto wanted = read_json(bytes, "", ignored);
   if (!wanted || wanted->find("name") == nullptr) return bytes;
-  const std::string text = decode_text(bytes).value(), old = to_json_text(std::exchange((*wanted)["name"], name));
+  const std::string text = decode_text(bytes).value(),
+                    old = to_json_text(std::exchange((*wanted)["name"], name));
   for (auto at = text.find(old); at != std::string::npos; at = text.find(old, at + 1))
     if (std::string changed = std::string(text).replace(at, old.size(), json_quoted(name));
         read_json(changed, "", ignored) == wanted)

@@ -130,9 +130,8 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   RunReport report;
   if (signal != 0) report = explainer.report(options);
   else
-    signal = repeat_runs(terminal, [&](const KeepGoing& keep_going) {
-      report = explainer.report(options, keep_going);
-    });
+    signal = repeat_runs(
+        terminal, [&](const KeepGoing& keep_going) { report = explainer.report(options, keep_going); });
   write_plot(report, arguments, terminal);
   if (const auto diagram = arguments.value("--diagram"); diagram && signal == 0)
     write_diagram(*diagram, explainer, files.diagram_focus(explainer), terminal.language);

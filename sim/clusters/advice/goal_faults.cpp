@@ -18,7 +18,8 @@ constexpr Text kGoalPause{"a member pauses for {} (your longest pause)",
     kGoalCut{"{{part}} is cut off for {} (your longest cut)",
              "{{part}} queda aislada {} (su corte más largo)"},
     kRoleGoes{"all members with the role {} crash", "caen todos los miembros con el rol {}"};
-constexpr Text kRoleCut{"the members with the role {} are cut off", "los miembros con el rol {} quedan aislados"},
+constexpr Text kRoleCut{"the members with the role {} are cut off",
+                        "los miembros con el rol {} quedan aislados"},
     kHostCut{"the host {} is cut off", "la máquina {} queda aislada"},
     kSubnetCut{"the network {}.0/24 is cut off", "la red {}.0/24 queda aislada"};
 constexpr std::size_t kMostRoles = 3;

@@ -157,9 +157,8 @@ std::vector<Victims> victims_in_pods(const CatalogueEntry& entry, const Cluster&
   if (entry.hits == Hits::half || entry.hits == Hits::majority)
     count = n / 2 + (entry.hits == Hits::majority ? 1 : 0);
   const std::string steps = to_json_text(Json(entry.steps));
-  const bool names_members =
-      std::any_of(std::begin(kNodePlaceholders), std::end(kNodePlaceholders) - 1,
-                  [&](std::string_view set) { return steps.contains(set); });
+  const bool names_members = std::any_of(std::begin(kNodePlaceholders), std::end(kNodePlaceholders) - 1,
+                                         [&](std::string_view set) { return steps.contains(set); });
   if (!names_members || count == 0 || count == n) return {{first_of(all, count), 1}};
   const double share = static_cast<double>(count) / static_cast<double>(n);
   return {{first_of(all, count), share}, {set_difference(all, first_of(all, n - count)), 1 - share}};

@@ -96,8 +96,7 @@ class FieldReader {
 
   std::vector<std::string> arbiter_zones() const {
     std::vector<std::string> zones = words();
-    if (zones.size() > kMostArbiters || std::ranges::contains(zones, "") ||
-        text_.contains('='))
+    if (zones.size() > kMostArbiters || std::ranges::contains(zones, "") || text_.contains('='))
       refuse(say(kArbiterForm, kMostArbiters));
     return zones;
   }

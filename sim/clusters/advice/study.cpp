@@ -27,7 +27,9 @@ Json both_languages(const std::vector<UserText>& texts) {
 
 using clusters::CaseJson;
 
-[[noreturn]] void refuse_study(std::string_view key) { throw clusters::BadCase{{}, say(kStudyWrongKey, key)}; }
+[[noreturn]] void refuse_study(std::string_view key) {
+  throw clusters::BadCase{{}, say(kStudyWrongKey, key)};
+}
 
 bool is_set(const CaseJson& object, std::string_view key) { return object.has(key) && object.at(key).flag(); }
 
@@ -70,7 +72,8 @@ Fault stored_fault(const CaseJson& f) {
   fault.is_clause = is_set(f, "clause");
   fault.is_only_risk = is_set(f, "only-risk");
   for (std::size_t p = 0; p < std::size(kPlaces); ++p)
-    if (const std::string key = placed_title_key(p); f.has(key)) fault.placed_titles[p] = stored_text(f.at(key));
+    if (const std::string key = placed_title_key(p); f.has(key))
+      fault.placed_titles[p] = stored_text(f.at(key));
   return fault;
 }
 
@@ -106,9 +109,9 @@ std::optional<Study> stored_study(const batch::Plan& plan) {
   for (const CaseJson& text : stored.at("assumed").items()) study.assumed.push_back(stored_text(text));
   if (stored.has("transport")) study.transport = stored_text(stored.at("transport"));
   if (stored.has("product")) study.product = stored.at("product").text();
-  if (stored.has("hosts")) study.hosts = config::hosts_in(stored.at("hosts").text()).value_or(config::Hosts{});
-  if (stored.has("present"))
-    study.present = stored.at("present").texts();
+  if (stored.has("hosts"))
+    study.hosts = config::hosts_in(stored.at("hosts").text()).value_or(config::Hosts{});
+  if (stored.has("present")) study.present = stored.at("present").texts();
   study.not_run = stored.at("not-run").texts();
   if (stored.has("goal")) read_stored_goal(stored, study);
   for (const CaseJson& item : stored.at("faults").items()) study.faults.push_back(stored_fault(item));

@@ -64,8 +64,7 @@ Study describe_study(const Campaign& campaign) {
     study.faults.push_back(placed.fault);
   }
   for (const CatalogueEntry& entry : read_catalogue("", cluster.system).entries) {
-    if (std::ranges::contains(study.faults, entry.fault.name, &Fault::name) || entry.fault.is_aside)
-      continue;
+    if (std::ranges::contains(study.faults, entry.fault.name, &Fault::name) || entry.fault.is_aside) continue;
     const bool can_happen = !subject_of(cluster.system).placements(entry, cluster).empty();
     study.is_partial = study.is_partial || can_happen;
     if (can_happen || entry.hits == Hits::zone || entry.fault.kind == FaultKind::rollout)
@@ -180,9 +179,9 @@ Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
   std::vector<std::string> known;
   for (auto& [placed, tested] : possible_faults(catalogue, cluster, is_shipped)) {
     known.push_back(placed.fault.name);
-    const bool is_chosen = names.empty() ? tested == Tested::by_default : std::ranges::contains(names, placed.fault.name);
-    if (tested == Tested::always || is_chosen)
-      campaign.faults.push_back(std::move(placed));
+    const bool is_chosen =
+        names.empty() ? tested == Tested::by_default : std::ranges::contains(names, placed.fault.name);
+    if (tested == Tested::always || is_chosen) campaign.faults.push_back(std::move(placed));
   }
   for (const std::string& name : names)
     if (!std::ranges::contains(known, name))

@@ -18,7 +18,8 @@ struct Campaign {
   std::vector<PlacedFault> faults{};
 };
 
-/// `names` are faults of the catalogue, or those of group_cuts(). No names choose the whole catalogue. Throws BadInput.
+/// `names` are faults of the catalogue, or those of group_cuts(). No names choose the whole catalogue. Throws
+/// BadInput.
 Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
                       const std::vector<std::string>& names);
 

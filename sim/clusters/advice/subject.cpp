@@ -6,7 +6,6 @@ void Subject::check_size(const ClusterRequest&) const {}
 
 void Subject::complete(const ClusterRequest&, Cluster&) const {}
 
-
 std::vector<std::string> Subject::sets_for(const Settings& settings, const Fault&, const Trial&,
                                            const Json&) const {
   return parameters(settings).sets("");

@@ -125,7 +125,8 @@ std::string as_sentences(const std::vector<std::string>& clauses) {
 std::string as_paragraph(const std::vector<std::string>& sentences) {
   std::string text;
   for (const std::string& sentence : sentences)
-    if (const std::string_view words = trimmed(sentence, " "); !words.empty()) text.append(text.empty() ? "" : " ").append(words);
+    if (const std::string_view words = trimmed(sentence, " "); !words.empty())
+      text.append(text.empty() ? "" : " ").append(words);
   return text;
 }
 

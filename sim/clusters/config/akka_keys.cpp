@@ -200,8 +200,7 @@ class OtherKeys {
 
   /// Lists a whole module as one entry, because its keys can be the user's own words.
   void note_unmodelled(std::string key, const Origin& origin) {
-    const bool is_detector =
-        key.starts_with("remote.") && key.contains("-failure-detector.");
+    const bool is_detector = key.starts_with("remote.") && key.contains("-failure-detector.");
     std::size_t end = std::string::npos;
     if (key.starts_with("cluster.")) {
       key.erase(0, key.find('.') + 1);

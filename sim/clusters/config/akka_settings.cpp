@@ -184,9 +184,7 @@ class AkkaReader {
   /// The name of a file decides only if the settings fit both platforms.
   bool is_for_dot_net() const {
     const auto has = [&](const char* key) { return all_.find(root_ + key) != nullptr; };
-    const auto names_class = [](const SourceFile& file) {
-      return file.text.contains("\"Akka.");
-    };
+    const auto names_class = [](const SourceFile& file) { return file.text.contains("\"Akka."); };
     if (has(".remote.dot-netty") || std::ranges::any_of(files_, names_class)) return true;
     if (has(".remote.artery") || has(".remote.netty") || text_of(kProviderKey).starts_with("akka."))
       return false;
@@ -316,8 +314,7 @@ class AkkaReader {
       if (!parameters.has_resolver()) return ignore(known.key, say(kResolverOff));
       const std::string_view below = known.key.substr(kResolverKeys.size());
       if (below.starts_with(parameters.strategy + ".")) return read_strategy_key(known);
-      if (below.contains('.'))
-        return ignore(known.key, say(kOtherStrategy, parameters.strategy));
+      if (below.contains('.')) return ignore(known.key, say(kOtherStrategy, parameters.strategy));
     }
     const auto value = take(known.key);
     if (!value) return;

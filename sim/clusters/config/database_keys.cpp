@@ -68,8 +68,8 @@ std::string spelled(const DatabaseKey& key, const Values& values) {
   const auto in_units = [&](Unit unit, std::int64_t size) {
     const auto read = parse_quantity(value, {unit, false});
     if (!read) return value;
-    return fmt::to_string(
-        (unit == Unit::duration ? duration_of(*read).count() : bytes_of(*read).count) / size);
+    return fmt::to_string((unit == Unit::duration ? duration_of(*read).count() : bytes_of(*read).count) /
+                          size);
   };
   const auto is_set = [](const std::string& word) { return word == "true" || word == "on"; };
   const bool is_on = is_set(value);

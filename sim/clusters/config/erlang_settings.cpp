@@ -239,8 +239,7 @@ class ErlangReader {
     if (known.choices.empty() && (value->size() > 7 || !std::ranges::all_of(*value, is_digit) ||
                                   value->find_first_not_of('0') == std::string::npos))
       refuse_at(origin, say(kNotACount, known.key));
-    if (!known.choices.empty() &&
-        !fmt::format("{} ", known.choices).contains(" " + *value + " "))
+    if (!known.choices.empty() && !fmt::format("{} ", known.choices).contains(" " + *value + " "))
       refuse_at(origin, say(kNotAChoice, known.key, known.choices));
     if (const auto parameter = std::ranges::find(settings_.read, "connect_all", &KeyNote::key);
         known.key == "-connect_all" && parameter != settings_.read.end()) {

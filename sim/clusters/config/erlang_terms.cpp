@@ -37,9 +37,7 @@ class TermReader {
   }
 
  private:
-  bool is_at(std::string_view signs) const {
-    return !rest_.empty() && signs.contains(rest_[0]);
-  }
+  bool is_at(std::string_view signs) const { return !rest_.empty() && signs.contains(rest_[0]); }
 
   std::string_view take(std::size_t bytes) {
     const std::string_view taken = rest_.substr(0, bytes);

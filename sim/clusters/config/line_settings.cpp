@@ -84,8 +84,7 @@ bool includes_file(const std::vector<std::string>& words, const std::filesystem:
   const std::filesystem::path named = words[0] == "include_dir" ? words[1] + "/*.conf" : words[1];
   const std::string name = named.filename().string();
   return fits_pattern(file.filename().string(), name) &&
-         (!name.contains('*') ||
-          named.parent_path().filename() == file.parent_path().filename());
+         (!name.contains('*') || named.parent_path().filename() == file.parent_path().filename());
 }
 
 bool is_include(const std::vector<std::string>& words) {

@@ -49,8 +49,7 @@ KeyPlace place_of_key(std::string_view key) {
   constexpr std::string_view kLocal[] = {"name",      "scope", "namespace", "log",  "ctl",   "restapi",
                                          "bootstrap", "tags",  "watchdog",  "etcd", "etcd3", "citus"};
   if (key.starts_with(kOfServer)) return KeyPlace::both;
-  return std::ranges::contains(kLocal, key.substr(0, key.find('.'))) ? KeyPlace::local_file
-                                                                      : KeyPlace::store;
+  return std::ranges::contains(kLocal, key.substr(0, key.find('.'))) ? KeyPlace::local_file : KeyPlace::store;
 }
 
 }  // namespace

@@ -201,8 +201,7 @@ class PatroniReader {
 
   /// Throws BadInput.
   static std::vector<YamlValue> values_of(const SourceFile& file) {
-    const bool is_template =
-        file.text.contains("{{") || file.text.contains("{%");
+    const bool is_template = file.text.contains("{{") || file.text.contains("{%");
     const auto refuse_template = [&] {
       if (is_template) refuse_at({file.path}, say(kWrapperUnread), live_settings_hint(Family::patroni));
     };
@@ -271,8 +270,7 @@ class PatroniReader {
                say(kSetByOperator, key == "ttl" ? "leaderLeaseDurationSeconds" : "syncPeriodSeconds"));
       } else {
         hosts_.add(key, one.text, origin, order);
-        if (key != kAllowlistKey)
-          entries_.put(key, {one.text, origin, {own, order}, is_printed});
+        if (key != kAllowlistKey) entries_.put(key, {one.text, origin, {own, order}, is_printed});
         if (key.starts_with("standby_cluster.")) standby_key_ = key;
         if (key == "citus.group") citus_ = origin;
       }

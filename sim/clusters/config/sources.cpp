@@ -120,9 +120,7 @@ SourceFile load_named(const std::string& path) {
   return file;
 }
 
-bool includes_text(std::string_view text, std::string_view part) {
-  return text.contains(part);
-}
+bool includes_text(std::string_view text, std::string_view part) { return text.contains(part); }
 
 bool is_cluster_key(std::string_view key) {
   return includes_text(key, "akka.cluster.") || includes_text(key, "pekko.cluster.");

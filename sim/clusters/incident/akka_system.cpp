@@ -58,7 +58,7 @@ Json akka_layers(const ScenarioWriter& writer, const Incident& incident, const M
   // Not every version and transport sends the notice.
   if (!model.parameters.values.contains(kQuarantineNotice) &&
       !std::ranges::contains(incident.events, Decision::down_self_quarantined_by_remote,
-                         &logs::Event::decision))
+                             &logs::Event::decision))
     membership.add("quarantine-notice", false);
   return layers;
 }

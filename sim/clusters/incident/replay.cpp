@@ -126,9 +126,7 @@ class Replayer {
   void judge_calm_logs() {
     std::vector<UserText> missing = missing_logs(logs_, request_.nodes);
     const bool is_whole = !logs_.lacks_lines && !request_.is_excerpt && missing.empty();
-    const auto has = [&](Kind kind) {
-      return std::ranges::contains(logs_.events, kind, &logs::Event::kind);
-    };
+    const auto has = [&](Kind kind) { return std::ranges::contains(logs_.events, kind, &logs::Event::kind); };
     const bool has_signs = has_signs_of_trouble(logs_);
     if (!has_signs && is_whole) return;
     replay_.finding = Finding::too_little;

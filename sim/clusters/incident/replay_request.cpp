@@ -34,8 +34,7 @@ std::pair<std::string, double> typed_clock(const std::string& text, const config
   const std::size_t equals = text.rfind('=');
   const std::string time = text.substr(equals + 1);
   const auto read = parse_quantity(time.substr(time.starts_with('+') ? 1 : 0), {Unit::duration, true});
-  if (equals == std::string::npos || !read.has_value())
-    throw names.error(Field::clock, say(kClockForm));
+  if (equals == std::string::npos || !read.has_value()) throw names.error(Field::clock, say(kClockForm));
   return {text.substr(0, equals), advice::in_seconds(duration_of(read.value()))};
 }
 

@@ -153,8 +153,7 @@ std::optional<JsonError> read_json_records(std::string_view head, const Blocks& 
   std::uint64_t skipped_line = 0;
   while (!bytes.is_at_end()) {
     if (kCommentSigns.contains(bytes.block.front())) skipped_line = bytes.line;
-    if (bytes.line == skipped_line ||
-        std::string_view(" \t\r\n,").contains(bytes.block.front())) {
+    if (bytes.line == skipped_line || std::string_view(" \t\r\n,").contains(bytes.block.front())) {
       bytes.advance();
       continue;
     }

@@ -5,7 +5,10 @@
 namespace netsplit::logs {
 
 LogText::LogText(std::string_view head, const Blocks& rest)
-    : rest_(rest), line_feed_(marked_encoding(head).line_feed), decoder_(marked_encoding(head)), pending_(head) {}
+    : rest_(rest),
+      line_feed_(marked_encoding(head).line_feed),
+      decoder_(marked_encoding(head)),
+      pending_(head) {}
 
 std::string_view LogText::next() {
   text_.clear();
@@ -21,7 +24,8 @@ std::string_view LogText::next() {
 
 void LogText::decode_pending() {
   std::string_view bytes = pending_;
-  // In UTF-16, a stray byte would shift all later code units. So each line starts afresh, wherever its line feed is.
+  // In UTF-16, a stray byte would shift all later code units. So each line starts afresh, wherever its line
+  // feed is.
   if (line_feed_.size() > 1)
     for (auto end = bytes.find(line_feed_); end != std::string_view::npos; end = bytes.find(line_feed_)) {
       decoder_.discard(decoder_.append(bytes.substr(0, end), text_), text_);

@@ -281,8 +281,7 @@ void MessageReader::read_view(std::string_view text, Event& event) {
   for (std::size_t i = 0; i < all.size(); ++i) {
     const std::string_view rest = all[i].rest;
     if (i > 0 && all[i - 1].rest.contains("->") &&
-        (rest.contains(": Unreachable") ||
-         rest.contains(": Terminated")))
+        (rest.contains(": Unreachable") || rest.contains(": Terminated")))
       event.records.emplace_back(all[i - 1].node, all[i].node);
     const std::string_view named = behind(rest, "status =");
     const auto* const status = std::ranges::find(
@@ -337,12 +336,9 @@ std::optional<Event> MessageReader::read(std::string_view line, const KeyWords& 
   if (!message.kind) return {};
   Event event{*message.kind};
   const std::string_view text = line.substr(words.at);
-  if (event.kind == Kind::link_fails && !text.contains("failed") &&
-      !text.contains("gated"))
-    return {};
+  if (event.kind == Kind::link_fails && !text.contains("failed") && !text.contains("gated")) return {};
   if (event.kind == Kind::up && !text.contains("[Up]")) return {};
-  if (text.starts_with("Singleton actor") && !text.contains("] was terminated"))
-    return {};
+  if (text.starts_with("Singleton actor") && !text.contains("] was terminated")) return {};
   if (message.words == kDeadLetter && !is_lost_for_entity(line.substr(0, words.at))) return {};
   if (event.kind == Kind::shards_wait && buffered_messages(text) == 0) return {};
   std::vector<Mention> peers;

@@ -59,8 +59,7 @@ bool is_json_document(std::string_view head) {
   if (is_array) head = trimmed_start(head.substr(1));
   if (!head.starts_with('{') || !trimmed_start(head.substr(1)).starts_with('"')) return false;
   const std::string_view first = head.substr(0, head.find_first_of("\r\n"));
-  return is_array || !trimmed(first).ends_with('}') ||
-         trimmed_start(head.substr(first.size())).empty();
+  return is_array || !trimmed(first).ends_with('}') || trimmed_start(head.substr(first.size())).empty();
 }
 
 /// Whether the first block of a file has no text. A crashed host can leave a file of zeros.
@@ -69,8 +68,8 @@ bool is_blank(std::string_view head) {
   return head.find_first_not_of(" \t\r\n\0"sv) == std::string_view::npos;
 }
 
-/// logrotate's copytruncate can leave zeros before the first line. Zeros within that line mean a binary file, or
-/// UTF-16 without its mark.
+/// logrotate's copytruncate can leave zeros before the first line. Zeros within that line mean a binary file,
+/// or UTF-16 without its mark.
 bool begins_with_text(std::string_view head) {
   const std::string_view first = head.substr(std::min(head.find_first_not_of('\0'), head.size()));
   return first.find('\0') >= first.find('\n');
@@ -87,8 +86,7 @@ bool is_cut_short(std::string_view line) {
 /// kLongestRecord.
 template <class Add>
 std::string cut_lines(std::string_view block, const Blocks& rest, Add add) {
-  const char line_end =
-      !block.contains('\n') && block.contains('\r') ? '\r' : '\n';
+  const char line_end = !block.contains('\n') && block.contains('\r') ? '\r' : '\n';
   std::string begun;
   for (; !block.empty(); block = rest()) {
     for (std::size_t end = block.find(line_end); end != std::string_view::npos; end = block.find(line_end)) {
@@ -125,8 +123,7 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
     splitter.add_record(record);
   };
   const auto add = [&](std::string_view line) {
-    if (++number > 1 && first_damaged == 0 && line.contains('\0'))
-      first_damaged = number;
+    if (++number > 1 && first_damaged == 0 && line.contains('\0')) first_damaged = number;
     if (!header) {
       if (number <= kLastHeaderLine) header = csv_header(line);
       return add_plain_line(line, row, splitter);
@@ -134,8 +131,7 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
     // A cell in quotes can span lines.
     const bool is_odd = std::ranges::count(line, '"') % 2 == 1;
     const bool goes_on =
-        row.empty() ? is_odd && (line.starts_with('"') ||
-                                 line.contains(std::string{header->separator, '"'}))
+        row.empty() ? is_odd && (line.starts_with('"') || line.contains(std::string{header->separator, '"'}))
                     : !is_odd;
     if (row.empty()) first_of_row = number;
     row.append(line) += '\n';
@@ -191,8 +187,8 @@ UserText read_records(const std::string& name, std::string_view head, const Bloc
 }
 
 /// Adds a warning for each kind of damage.
-void read_log(const std::string& name, std::string_view first_bytes, const Blocks& bytes, StreamSplitter& splitter,
-              Logs& logs, Problems& warnings) {
+void read_log(const std::string& name, std::string_view first_bytes, const Blocks& bytes,
+              StreamSplitter& splitter, Logs& logs, Problems& warnings) {
   LogText text(first_bytes, bytes);
   const std::string_view head = text.next();
   if (is_blank(head)) logs.empty_files.push_back(name);
@@ -201,11 +197,14 @@ void read_log(const std::string& name, std::string_view first_bytes, const Block
     logs.lacks_lines = true;
     return;
   }
-  if (const UserText lost = read_records(name, head, [&] { return text.next(); }, splitter, logs); !lost.empty()) {
+  if (const UserText lost = read_records(
+          name, head, [&] { return text.next(); }, splitter, logs);
+      !lost.empty()) {
     warnings.add({printable(name), {}, "", lost, {}, Severity::warning});
     logs.lacks_lines = true;
   }
-  if (text.bad_line() != 0) warnings.add(problem_of(printable(name), not_text_at(text.bad_line()), Severity::warning));
+  if (text.bad_line() != 0)
+    warnings.add(problem_of(printable(name), not_text_at(text.bad_line()), Severity::warning));
 }
 
 }  // namespace

@@ -223,8 +223,7 @@ std::string_view collector_prefix(std::string_view line) {
   if (rest.starts_with('|') && is_lower_name(first.substr(0, 1))) return first;
   // stern: "pod container"
   const std::string_view second = take_word(rest);
-  return is_lower_name(first) && first.contains('-') && is_lower_name(second) &&
-                 !is_level(second)
+  return is_lower_name(first) && first.contains('-') && is_lower_name(second) && !is_level(second)
              ? from_to(first, second)
              : std::string_view{};
 }

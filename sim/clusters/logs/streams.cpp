@@ -205,8 +205,7 @@ void StreamSplitter::add_text(std::string_view text, bool has_words, const std::
   if (pending_.stream != nullptr) {
     std::string& begun = pending_.text;
     if (!stamp && !has_words && line_ < pending_.line + kLongestWrap && begun.size() < kMostMentions &&
-        (std::ranges::count(begun, '[') > std::ranges::count(begun, ']') ||
-         text.contains("://"))) {
+        (std::ranges::count(begun, '[') > std::ranges::count(begun, ']') || text.contains("://"))) {
       (begun += ' ') += text.substr(std::min(text.find_first_not_of(" \t"), text.size()));
       return;
     }

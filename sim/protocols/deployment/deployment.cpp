@@ -19,8 +19,7 @@ void Controller::on_start(Ctx& ctx) {
   published_.all = ctx.config().pods.empty() ? NodeSet(all.begin(), all.end()) : ctx.config().pods;
   list_hosts(ctx);
   Stream of_host = ctx.stream_of_host();
-  ctx.arm_every(Timer::monitor, draw_phase(of_host, kNodeMonitorPeriod),
-                kNodeMonitorPeriod, {});
+  ctx.arm_every(Timer::monitor, draw_phase(of_host, kNodeMonitorPeriod), kNodeMonitorPeriod, {});
   const bool is_first = durable.wanted.id == 0;
   durable.wanted.runs_already = is_first;
   on_configured(ctx);

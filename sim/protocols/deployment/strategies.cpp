@@ -155,8 +155,7 @@ Controller::PodRecord& Controller::first_to_go(const Ctx& ctx, std::uint32_t ver
   };
   // getPodsToDelete ranks the pods once, so those that this step has deleted still count.
   for (const PodRecord& pod : durable.pods)
-    if (!pod.is_terminating || pod.deleted == ctx.now())
-      ++on_host[host_of(pod)];
+    if (!pod.is_terminating || pod.deleted == ctx.now()) ++on_host[host_of(pod)];
   const auto rank = [&](const PodRecord& pod) {
     // Since Kubernetes 1.22, ages compare by their logarithm, and the random uid decides within a class.
     const auto age = static_cast<std::uint64_t>((ctx.now() - pod.ready_since.value_or(pod.created)).count());

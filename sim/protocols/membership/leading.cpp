@@ -206,8 +206,7 @@ void ClusterMembership::shut_down_when_down(Ctx& ctx) {
   ctx.add(0, 1);
   // Pekko's ClusterDomainEventPublisher.postStop() publishes the removal of all members.
   for (const Member& m : members)
-    if (m.status == MemberStatus::down)
-      announce_quarantine(ctx, m.id);
+    if (m.status == MemberStatus::down) announce_quarantine(ctx, m.id);
   ctx.exit();
 }
 

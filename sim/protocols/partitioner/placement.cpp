@@ -26,9 +26,7 @@ Placement::Placement(const Method& method, const std::vector<NodeId>& nodes) : m
   cut_alphabet();
 }
 
-bool Placement::has(NodeId node) const {
-  return std::ranges::contains(nodes_, node);
-}
+bool Placement::has(NodeId node) const { return std::ranges::contains(nodes_, node); }
 
 std::string Placement::letters_of(std::size_t place) const {
   if (!std::holds_alternative<Range>(method_)) return {};

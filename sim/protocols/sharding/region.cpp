@@ -81,8 +81,7 @@ std::vector<NodeId> Sharding::likely_coordinators(Ctx& ctx) const {
   }
   // Some of the latest news may still be on its way to this layer.
   const NodeId oldest = ctx.use<const Membership>()->oldest();
-  if (oldest != kNobody && is_in_role(role, oldest) &&
-      !std::ranges::contains(likely, oldest))
+  if (oldest != kNobody && is_in_role(role, oldest) && !std::ranges::contains(likely, oldest))
     likely.push_back(oldest);
   return likely;
 }

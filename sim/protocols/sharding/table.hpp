@@ -36,9 +36,8 @@ struct Table {
     return row != regions.end() && row->region == region ? &*row : nullptr;
   }
   bool has(Shard shard) const {
-    return std::any_of(regions.begin(), regions.end(), [&](const Row& row) {
-      return std::ranges::contains(row.shards, shard);
-    });
+    return std::any_of(regions.begin(), regions.end(),
+                       [&](const Row& row) { return std::ranges::contains(row.shards, shard); });
   }
   /// Requires that it has none.
   void add(const UniqueAddress& region) { regions.insert(place(region), {region, {}}); }

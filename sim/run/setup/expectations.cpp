@@ -1,6 +1,5 @@
 // From what a scenario's author expects to what the judge watches.
 
-
 #include "sim/base/say.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/reader.hpp"
@@ -98,8 +97,7 @@ std::shared_ptr<const Expectations> compile_expectations(const Blueprint& bluepr
     warn_of_too_many(scenario, **made, problems);
     return *made;
   }
-  for (const ExpectationError& error : made.error())
-    report(scenario, error, problems);
+  for (const ExpectationError& error : made.error()) report(scenario, error, problems);
   return nullptr;
 }
 

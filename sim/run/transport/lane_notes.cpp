@@ -93,8 +93,7 @@ void Lanes::note_crossing(const RunState& run, std::uint32_t number, std::pair<N
   const Segment& segment = streams_.segments[number];
   const auto& messages = streams_.connections[segment.connection].messages;
   Transport::Offered packet{link.first, link.second, bytes};
-  if (segment.kind == Segment::Kind::fragment &&
-      std::ranges::contains(messages, segment.fragment.message)) {
+  if (segment.kind == Segment::Kind::fragment && std::ranges::contains(messages, segment.fragment.message)) {
     packet.message = streams_.messages[segment.fragment.message].id;
     // A repeated fragment may be needless, so its times are not those of the message.
     packet.is_fragment = !segment.fragment.last || segment.fragment.again;

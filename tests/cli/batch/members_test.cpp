@@ -27,8 +27,8 @@ std::string line_after(const std::string& text, const std::string& beginning) {
 
 TEST_CASE("compare --members shows who they are, what is done to them, and a matrix of all strategies",
           "[slow]") {
-  const Ended ended = call({"compare", "--members", kAnswer, "--splits", "role-edge,crash",
-                            "--strategies", "all", "--seeds", "1..1", "-q", "--details"});
+  const Ended ended = call({"compare", "--members", kAnswer, "--splits", "role-edge,crash", "--strategies",
+                            "all", "--seeds", "1..1", "-q", "--details"});
   INFO(ended.err);
   CHECK(ended.code == 0);
   CHECK(begins(ended.out,
@@ -75,9 +75,8 @@ TEST_CASE("compare --members --out writes scenarios that run to the fingerprints
   CHECK(has(compared.err, "this cluster has no fault \"zone-cut\""));
   CHECK_FALSE(std::filesystem::exists(out));
   const std::string results = folder / "r.sqlite";
-  const Ended again =
-      call({"compare", "--members", kAnswer, "--splits", "host-a,role-edge", "--strategies",
-            "keep-oldest,auto-down", "--seeds", "3..3", "--out", out, "-q", "--details"});
+  const Ended again = call({"compare", "--members", kAnswer, "--splits", "host-a,role-edge", "--strategies",
+                            "keep-oldest,auto-down", "--seeds", "3..3", "--out", out, "-q", "--details"});
   INFO(again.err);
   REQUIRE(again.code == 0);
   for (const char* split : {"host-a.oldest", "role-edge.other"}) {

@@ -28,7 +28,9 @@ std::string saved_units(std::u16string_view units, Saved how) {
   return bytes;
 }
 
-std::string saved_line(Saved how) { return how == Saved::utf8 ? std::string(kLine) : saved_units(kUnits, how); }
+std::string saved_line(Saved how) {
+  return how == Saved::utf8 ? std::string(kLine) : saved_units(kUnits, how);
+}
 
 std::string saved_log(Saved how) {
   std::string bytes = how == Saved::utf8 ? "\uFEFF" : saved_units(u"\uFEFF", how);

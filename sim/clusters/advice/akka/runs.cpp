@@ -16,7 +16,8 @@ constexpr std::string_view kTwoSingletons = "double-authority";
 std::string began_of(const Trial& trial) { return "began(" + trial.step + ")"; }
 std::string ended_of(const Trial& trial) { return "ended(" + trial.step + ")"; }
 
-/// The advice is about the cluster and its singleton. Some stored studies also have a register, whose harms do not count.
+/// The advice is about the cluster and its singleton. Some stored studies also have a register, whose harms
+/// do not count.
 RunEnding of_cluster(RunEnding ending) {
   std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) {
     const batch::MeasureMeaning& meaning = ending.entry(harm).meaning;

@@ -169,8 +169,7 @@ Json write_at_promotion(const Cluster& cluster) {
 }
 
 Json arbiter_stack(const CatalogueEntry& entry, const Cluster& cluster, const Placement& placement) {
-  if (cluster.system == kRedis)
-    return one_layer("sentinel", {{"quorum", cluster.arbiters.size() / 2 + 1}});
+  if (cluster.system == kRedis) return one_layer("sentinel", {{"quorum", cluster.arbiters.size() / 2 + 1}});
   if (cluster.system == kRepmgr) return one_layer("repmgr", {{"witness", true}});
   // A degraded or flapping link could take both heartbeats of an election timeout.
   Json raft{{"few-heartbeats", !has_step_with(entry, "degrade") && !has_step_with(entry, "every")}};

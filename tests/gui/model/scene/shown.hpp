@@ -35,11 +35,12 @@ inline std::string scene_input(const std::string& name) {
 }
 
 /// `source` is the text of a scenario, or its path.
-inline std::shared_ptr<const netsplit::Blueprint> blueprint_from(const std::string& source,
-                                                                 const netsplit::LoadedPrograms& programs = {}) {
+inline std::shared_ptr<const netsplit::Blueprint> blueprint_from(
+    const std::string& source, const netsplit::LoadedPrograms& programs = {}) {
   const bool is_text = source.front() == '{';
   std::string path = is_text ? "test.json" : source;
-  if (!is_text && source.front() != '/') path = netsplit::tests::source_dir() + "/scenarios/" + source + ".json";
+  if (!is_text && source.front() != '/')
+    path = netsplit::tests::source_dir() + "/scenarios/" + source + ".json";
   netsplit::Problems problems;
   const auto json = is_text ? read_json(source, path, problems) : read_json_file(path, problems);
   const auto scenario = read_scenario(json.value(), path, netsplit::registry_with(programs), {}, problems);
@@ -49,7 +50,9 @@ inline std::shared_ptr<const netsplit::Blueprint> blueprint_from(const std::stri
 }
 
 struct Shown {
-  explicit Shown(const std::string& source, const Room& room = kWindow, const netsplit::LoadedPrograms& programs = {}) : player(blueprint_from(source, programs)) {
+  explicit Shown(const std::string& source, const Room& room = kWindow,
+                 const netsplit::LoadedPrograms& programs = {})
+      : player(blueprint_from(source, programs)) {
     player.record();
     scene = Scene::of(player.recording(), room);
   }
