@@ -29,7 +29,7 @@ first_options() {
 
 # is_foreign PRESET: succeeds if the folder was configured for a checkout at another place, or with tools that cannot continue.
 is_foreign() {
-  local dir=$builds/$1 name value title least folder download_mb disk_mb
+  local dir=$builds/$1 name value
   local -A cached=()
   [[ -f $dir/CMakeCache.txt ]] || return
   while IFS='=' read -r name value; do cached[${name%:*}]=$value; done < <(
@@ -38,9 +38,8 @@ is_foreign() {
   for name in CMAKE_COMMAND CMAKE_CXX_COMPILER; do
     [[ ${cached[$name]-} != /* || -x ${cached[$name]} ]] || return 0
   done
-  describe_tool cmake
   value=${cached[CMAKE_CACHE_MAJOR_VERSION]-}.${cached[CMAKE_CACHE_MINOR_VERSION]-}
-  [[ $value == . ]] || ! is_older "$value" "$least" || return 0
+  [[ $value == . ]] || ! is_older "$value" "${least_versions[cmake]}" || return 0
   [[ $1 == web && $(cat -- "$dir/.emscripten" 2>/dev/null) != "$(readlink -f -- "$(command -v em++)")" ]]
 }
 

@@ -8,7 +8,7 @@ package_manager() {  # Prints the path of micromamba, mamba or conda. Their inst
   for name in micromamba mamba conda "${MAMBA_EXE:-}" "${CONDA_EXE:-}"; do type -P -- "$name" && return; done
 }
 
-# create_environment NAME PACKAGE: this and the next functions read $manager and the variables of describe_tool.
+# create_environment NAME PACKAGE: this and the next functions read $manager and $folder.
 create_environment() { "$manager" create -y -p "$folder/$1" --override-channels -c conda-forge "$2"; }
 
 offer_commands() {  # offer_commands NAME…
@@ -18,7 +18,7 @@ offer_commands() {  # offer_commands NAME…
 
 fetch_compiler() {
   local name
-  create_environment conda "gxx_impl_linux-${HOSTTYPE/x86_64/64}=$least" || return
+  create_environment conda "gxx_impl_linux-${HOSTTYPE/x86_64/64}=${least_versions[g++]}" || return
   # conda's specs would make each program search all libraries of the environment.
   rm -f -- "$folder"/conda/lib/gcc/*/*/specs
   mkdir -- "$folder/runtime" && ln -s -t "$folder/runtime" -- ../conda/lib/{libstdc++.so.6,libgcc_s.so.1} || return
@@ -35,17 +35,17 @@ fetch_emscripten() {
 }
 
 fetch_tool() {  # fetch_tool TOOL: a failure exits with 2.
-  local title least folder download_mb disk_mb log
-  describe_tool "$1"
+  local title=${tool_titles[$1]} folder log
+  folder=$(tool_folder "$1")
   [[ ! -d $folder/bin ]] || return 0
-  tell "this command needs $(list_tools "$1"). Fetching it from conda-forge with ${manager##*/}: about $download_mb MB to download, and $disk_mb MB in" \
-    "este comando necesita $(list_tools "$1"). Se descargará de conda-forge con ${manager##*/}: unos $download_mb MB, que ocuparán $disk_mb MB en" "$folder"
+  tell "this command needs $(list_tools "$1"). Fetching it from conda-forge with ${manager##*/}: about ${download_mb[$1]} MB to download, and ${disk_mb[$1]} MB in" \
+    "este comando necesita $(list_tools "$1"). Se descargará de conda-forge con ${manager##*/}: unos ${download_mb[$1]} MB, que ocuparán ${disk_mb[$1]} MB en" "$folder"
   log=$folder.log
   {
     rm -rf -- "$folder" && mkdir -p -- "$folder/unfinished" && case $1 in
       g++) fetch_compiler ;;
-      cmake) create_environment conda "cmake=$least" && offer_commands cmake ctest cpack ;;
-      nodejs) create_environment conda "nodejs=$least" && offer_commands node npm npx ;;
+      cmake) create_environment conda "cmake=${least_versions[cmake]}" && offer_commands cmake ctest cpack ;;
+      nodejs) create_environment conda "nodejs=${least_versions[nodejs]}" && offer_commands node npm npx ;;
       emscripten) fetch_emscripten ;;
     esac && mv -- "$folder/unfinished" "$folder/bin"
   } >"$log" 2>&1 </dev/null 8>&- || {

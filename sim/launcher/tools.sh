@@ -2,9 +2,14 @@
 # comes from PATH, or else from conda-forge. Needs command_line.sh, conda.sh and fetch.sh.
 
 tools=(g++ cmake nodejs emscripten)
+declare -A tool_titles=([g++]=g++ [cmake]=CMake [nodejs]=Node.js [emscripten]=emscripten)
+declare -A least_versions=([g++]=16 [cmake]=4.4 [nodejs]=26 [emscripten]=4)
+declare -A download_mb=([g++]=200 [cmake]=60 [nodejs]=50 [emscripten]=480)
+declare -A disk_mb=([g++]=1000 [cmake]=250 [nodejs]=250 [emscripten]=2100)
+cache_home=${HOME:-$builds}/.cache/netsplit
+[[ ${XDG_CACHE_HOME:-} != /* ]] || cache_home=$XDG_CACHE_HOME/netsplit  # The XDG specification ignores a relative path.
 # All clones of a user share the fetched tools. A tool is complete if, and only if, its folder has bin/.
-tools_home=${HOME:-$builds}/.cache/netsplit/tools
-[[ ${XDG_CACHE_HOME:-} != /* ]] || tools_home=$XDG_CACHE_HOME/netsplit/tools  # The XDG specification ignores a relative path.
+tools_home=$cache_home/tools
 fetched_path=''  # The folders that use_fetched_tools has put into PATH, each followed by a colon.
 
 is_tool() { [[ " ${tools[*]} " == *" $1 "* ]]; }
@@ -19,15 +24,7 @@ package_named() {  # package_named WORD: prints the name that `need` has for a t
   esac
 }
 
-describe_tool() {  # describe_tool TOOL: sets title, least (a version), folder, and the approximate download_mb and disk_mb.
-  case $1 in
-    g++) title=g++ least=16 download_mb=200 disk_mb=1000 ;;
-    cmake) title=CMake least=4.4 download_mb=60 disk_mb=250 ;;
-    nodejs) title=Node.js least=26 download_mb=50 disk_mb=250 ;;
-    emscripten) title=emscripten least=4 download_mb=480 disk_mb=2100 ;;
-  esac
-  folder=$tools_home/$1-$least
-}
+tool_folder() { echo "$tools_home/$1-${least_versions[$1]}"; }  # tool_folder TOOL
 
 is_older() { [[ $(printf '%s\n' "$1" "$2" | sort -V | head -n 1) != "$2" ]]; }  # is_older VERSION LEAST
 
@@ -43,22 +40,20 @@ version_of() {  # version_of TOOL: prints nothing if PATH lacks the tool, or a p
       version=$(first_version em++ -dumpversion) || return
       # conda-forge's package of emscripten 4 brings a binaryen that cannot link its output.
       binaryen=$(first_version "$(em-config BINARYEN_ROOT 2>/dev/null)/bin/wasm-opt" --version)
-      ! is_older "$version" 4 && is_older "$binaryen" "$least_binaryen" || echo "$version" ;;
+      ! is_older "$version" "${least_versions[emscripten]}" && is_older "$binaryen" "$least_binaryen" || echo "$version" ;;
   esac
 }
 
 has_tool() {  # has_tool TOOL: succeeds if PATH has a version that is new enough.
-  local title least folder download_mb disk_mb
   # check_named_compiler checks the compiler that CXX names.
   [[ $1 != g++ || ! ${CXX:-} ]] || return 0
-  describe_tool "$1"
-  ! is_older "$(version_of "$1")" "$least"
+  ! is_older "$(version_of "$1")" "${least_versions[$1]}"
 }
 
 use_fetched_tools() {  # Puts each fetched tool first in PATH, unless PATH has a version that is new enough.
-  local tool title least folder download_mb disk_mb
+  local tool folder
   for tool in "${tools[@]}"; do
-    describe_tool "$tool"
+    folder=$(tool_folder "$tool")
     # The libraries of a conda environment need its own compiler.
     [[ -d $folder/bin && ! ($tool == g++ && $conda_prefix) ]] && ! has_tool "$tool" || continue
     PATH=$folder/bin:$PATH fetched_path=$folder/bin:$fetched_path
@@ -66,12 +61,11 @@ use_fetched_tools() {  # Puts each fetched tool first in PATH, unless PATH has a
 }
 
 list_tools() {  # list_tools TOOL…: prints "g++ 16 (installed: 12), CMake 4.4".
-  local tool title least folder download_mb disk_mb version found list=''
+  local tool version found list=''
   translate found installed 'versión instalada'
   for tool; do
-    describe_tool "$tool"
     version=$(version_of "$tool")
-    list+=${list:+, }"$title $least${version:+ ($found: $version)}"
+    list+=${list:+, }"${tool_titles[$tool]} ${least_versions[$tool]}${version:+ ($found: $version)}"
   done
   echo "$list"
 }
@@ -91,19 +85,18 @@ refuse_to_install() {  # refuse_to_install LIST
 }
 
 check_named_compiler() {  # Exits with 2 if the compiler in CXX does not start, or is an old g++.
-  local title least folder download_mb disk_mb banner version
+  local banner version
   banner=$(compiler --version 2>/dev/null </dev/null) ||
     refuse "CXX is \"$CXX\", which does not start. Install that compiler, or unset CXX." \
       "CXX vale \"$CXX\", que no se puede ejecutar. Instale ese compilador o borre la variable CXX."
-  describe_tool g++
   version=$(first_version compiler -dumpversion)
-  [[ $banner == *clang* ]] || ! is_older "$version" "$least" ||
-    refuse "CXX is \"$CXX\", which is g++ $version. Unset CXX, and ./netsplit finds or fetches g++ $least." \
-      "CXX vale \"$CXX\", que es g++ $version. Borre la variable CXX para que ./netsplit busque o descargue g++ $least."
+  [[ $banner == *clang* ]] || ! is_older "$version" "${least_versions[g++]}" ||
+    refuse "CXX is \"$CXX\", which is g++ $version. Unset CXX, and ./netsplit finds or fetches g++ ${least_versions[g++]}." \
+      "CXX vale \"$CXX\", que es g++ $version. Borre la variable CXX para que ./netsplit busque o descargue g++ ${least_versions[g++]}."
 }
 
 need_tools() {  # need_tools TOOL…: fetches those that are missing or too old, or says how to get them and exits with 2.
-  local tool title least folder download_mb disk_mb manager missing=()
+  local tool manager missing=()
   [[ ! ${CXX:-} || " $* " != *' g++ '* ]] || check_named_compiler
   for tool; do has_tool "$tool" || missing+=("$tool"); done
   ((${#missing[@]})) || return 0
@@ -116,9 +109,8 @@ need_tools() {  # need_tools TOOL…: fetches those that are missing or too old,
   fetch_tools "$manager" "${missing[@]}" || exit
   use_fetched_tools
   for tool in "${missing[@]}"; do
-    describe_tool "$tool"
-    has_tool "$tool" || refuse "the fetched $title does not start. To fetch it again, delete" \
-      "el $title descargado no arranca. Para descargarlo de nuevo, borre" "$folder"
+    has_tool "$tool" || refuse "the fetched ${tool_titles[$tool]} does not start. To fetch it again, delete" \
+      "el ${tool_titles[$tool]} descargado no arranca. Para descargarlo de nuevo, borre" "$(tool_folder "$tool")"
   done
 }
 

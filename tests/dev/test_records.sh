@@ -3,7 +3,7 @@
 # All clones of a user share the records. TIER/DIGEST has the last run with those inputs: "RESULT COMMIT DATE TIME".
 # TIER/last-pass has the last pass with any inputs: "COMMIT DATE TIME".
 
-records=${XDG_CACHE_HOME:-${HOME:-$builds}/.cache}/netsplit/records/$command
+records=$cache_home/records/$command
 declare -A tested_digests=()
 
 # inputs_of TIER: prints the files and folders that its tests build, run or read. When in doubt, a file is an input.
