@@ -130,6 +130,7 @@ declare_test(tidy.replay_systems quick FOLDER tidy COMMAND Python3::Interpreter 
 declare_test(explain.remedies sweeps FOLDER explain BUILDS netsplit COMMAND Python3::Interpreter "${tests}/explain/remedies_test.py" ${program})
 set(answers FOLDER explain BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/explain/random_answers_test.py" ${program})
 declare_test(explain.answers.all sweeps ${answers} 3)
+declare_test(scenario.encodings slow FOLDER scenario BUILDS netsplit COMMAND Python3::Interpreter "${tests}/scenario/encodings_test.py" ${program})
 declare_test(report.endings quick FOLDER report BUILDS netsplit COMMAND Python3::Interpreter "${tests}/report/endings_test.py" ${program})
 declare_test(batch.invariance slow FOLDER batch BUILDS netsplit COMMAND Python3::Interpreter "${tests}/batch/invariance_test.py" ${program})
 set(search FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${tests}/clusters/advice/search_test.py" ${program})

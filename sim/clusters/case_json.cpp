@@ -25,7 +25,8 @@ std::int64_t between(const CaseJson& json, std::int64_t least, std::int64_t most
 }  // namespace
 
 const Json& CaseJson::of_kind(JsonKind kind) const {
-  if (json_->kind() != kind) fail(say(sentence::read_expected, kind_name(kind), kind_name(json_->kind())));
+  if (json_->kind() != kind)
+    fail(say(netsplit::sentence::read_expected, kind_name(kind), kind_name(json_->kind())));
   return *json_;
 }
 

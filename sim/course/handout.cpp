@@ -244,9 +244,10 @@ std::expected<GivenAnswer, UserText> program_answer(const std::string& file) {
   const std::string source = text.value_or("");
   const auto* const language = std::ranges::find(kProgramLanguages, extension, &ProgramLanguage::extension);
   if (language == std::end(kProgramLanguages)) return std::unexpected(say(words::no_program));
-  if (!text && text.error().kind == ReadError::Kind::not_text)
-    return std::unexpected(
-        in_both([&](Language in) { return problem_of(printable(file), text.error()).to_text(in); }));
+  if (!text && text.error().kind == ReadError::Kind::not_text) {
+    const Problem problem = problem_of(printable(file), text.error());
+    return std::unexpected(UserText{problem.to_text(Language::english), problem.to_text(Language::spanish)});
+  }
   if (source.empty() || loads_neighbour(source, file, *language))
     return std::unexpected(say(words::no_program));
   return GivenAnswer{.option_id = extension, .answer = both(source)};

@@ -506,7 +506,7 @@ Indicar su objetivo
 
 Elegir los fallos
   --splits LISTA          prueba solo estos fallos, como en
-                          crash,zone-cut,halves
+                          crash,zone-cut,role-NOMBRE
   --faults ARCHIVO        su propio catálogo; véase review --print-faults
   --rates ARCHIVO         fallos al año, como en {"crash": 24}
 
@@ -655,7 +655,7 @@ Indicar su objetivo
 
 Elegir los fallos
   --splits LISTA          prueba solo estos fallos, como en
-                          crash,zone-cut,halves
+                          crash,zone-cut,role-NOMBRE
   --faults ARCHIVO        su propio catálogo; véase review --print-faults
   --rates ARCHIVO         fallos al año, como en {"crash": 24}
   --print-faults          imprime el catálogo de fallos, sin ejecutar nada
@@ -719,9 +719,6 @@ Opciones
                           cambios de nombre. series, quick-rounds y slow-rounds
                           eligen tipos de tormenta. Con commands, las rondas
                           pueden repetir las órdenes del archivo
-  --even-storms           reparte los fallos de la tormenta por igual, y no
-                          donde hay mensajes. El tipo por defecto pasa a ser
-                          series
   --seed N                sortea otras ejecuciones. Por defecto, 1
   --runs N                como mucho N ejecuciones. Por defecto, 10 000
   --diagram ARCHIVO       dibuja en SVG un diagrama de secuencia con los pasos
@@ -1037,7 +1034,7 @@ Solo sin archivo
   --system NOMBRE         postgres, repmgr o redis. Por defecto, pekko, que
                           también vale para Akka
   --splits LISTA          prueba solo estos fallos, como en
-                          crash,zone-cut,halves
+                          crash,zone-cut,role-NOMBRE
   --rates ARCHIVO         fallos al año, como en {"crash": 24}
   --print-faults          imprime el catálogo de fallos, sin ejecutar nada
   --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en

@@ -67,7 +67,7 @@ std::optional<std::vector<std::string>> names_in_list(Reading& reading, const Sp
     return {};
   }
   reading.error(list, say(kNamesAsList), say(kNamesAsListHint, shown(text)));
-  return std::get<0>(std::move(parsed));
+  return std::move(*parsed);
 }
 
 /// The names a group gives its nodes; nothing if that cannot be known.
@@ -82,8 +82,8 @@ std::optional<std::vector<std::string>> names_of_group(Reading& reading, const O
     if (!(*names)->is_string()) return reading.wrong_kind(*names, kKindOfNames), std::nullopt;
     auto parsed = parse_names((*names)->text(), left);
     if (!parsed) return reading.error_in_text(*names, parsed.error()), std::nullopt;
-    warn_of_hyphen(reading, *names, std::get<0>(parsed));
-    return std::get<0>(std::move(parsed));
+    warn_of_hyphen(reading, *names, *parsed);
+    return std::move(*parsed);
   }
   if (!count) return std::vector<std::string>{group};
   const auto many = reading.read_whole(*count, 1, kMostNodes);
@@ -148,7 +148,7 @@ std::vector<std::string> read_hosts(Reading& reading, const Spot& spot) {
   if (!spot->is_string()) return reading.wrong_kind(spot, kKindOfNames), std::vector<std::string>{};
   auto parsed = parse_names(spot->text(), kMostNodes);
   if (!parsed) return reading.error_in_text(spot, parsed.error()), std::vector<std::string>{};
-  return std::get<0>(std::move(parsed));
+  return std::move(*parsed);
 }
 
 /// Reads the part of a group that needs no other group's names.

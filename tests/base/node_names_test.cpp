@@ -143,7 +143,7 @@ TEST_CASE("names of a group are expanded, with their width") {
     const auto result = parse_names(text, 100);
     if (!result) return "!" + result.error().message.en;
     std::string all;
-    for (const auto& name : std::get<0>(result)) all += (all.empty() ? "" : " ") + name;
+    for (const auto& name : *result) all += (all.empty() ? "" : " ") + name;
     return all;
   };
   CHECK(names("a..e") == "a b c d e");
@@ -169,8 +169,8 @@ TEST_CASE("names are written with ranges that read back as the same names") {
     const std::string text = text_of_names(names);
     INFO(text);
     const auto back = parse_names(text, 100);
-    REQUIRE(std::holds_alternative<Names>(back));
-    CHECK(std::get<Names>(back) == names);
+    REQUIRE(back.has_value());
+    CHECK(*back == names);
     return text;
   };
   CHECK(text_of_names({}).empty());

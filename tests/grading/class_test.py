@@ -95,7 +95,7 @@ class Forty(Assignment):
             self.hand_in(student, self.answers(student, **mistake))
             expected[student] = points
         save(files[4], [[*row[:5], "right" if i else row[5], *row[6:]] for i, row in enumerate(rows_of(files[4]))])
-        save(files[1], rows_of(files[1]), "cp1252", ";")
+        save(files[1], rows_of(files[1]), "utf-16", ";")
         files[7].rename(self.home / "answers/final version.txt")
         self.hand_in(8, self.answers(8, longer=-1), "answers (1).csv")
         save(files[9], rows_of(files[9])[:-2])
@@ -121,6 +121,21 @@ class Forty(Assignment):
         self.assertEqual([row[:2] + row[3:5] for row in worksheet], [row[:2] + row[3:5] for row in listed])
         self.assertEqual(rows_of(self.home / "marks.csv")[1][1], "'=Ana <i>")
         self.assertNotIn("Ana <i>", (self.home / "marks.html").read_text())
+
+    def test_a_table_in_another_encoding_leaves_only_its_student_unmarked(self):
+        shutil.copytree(Path(COURSE) / "answers", self.home / "answers")
+        grade = ["grade", "answers", "--key", f"{COURSE}/key.json", "-o", "."]
+        self.netsplit(*grade)
+        clean = rows_of(self.home / "marks.csv")
+        bruno = self.home / "answers/02-bruno-munoz.csv"
+        # The file's name does not show its owner.
+        bruno.with_name("final.csv").write_bytes(bruno.read_text("utf-8-sig").encode("cp1252"))
+        bruno.unlink()
+        (self.home / "answers/Ana Ruiz.pdf").write_bytes(b"%PDF\x00\xff")
+        self.assertIn("this is not text in UTF-8", " ".join(self.netsplit(*grade).split()))
+        column = clean[0].index("points")
+        totals = [row[column] for row in rows_of(self.home / "marks.csv")[1:]]
+        self.assertEqual(totals, [clean[1][column], "", clean[3][column]])
 
     def test_a_grade_of_the_teacher_stays(self):
         self.assign("1..2", ["Ana"])

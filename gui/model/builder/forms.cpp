@@ -48,7 +48,7 @@ Field key_field(const Json& tree, const Path& object, const KeyInfo& key) {
   std::vector<std::string_view> words(words_of(key.kind).begin(), words_of(key.kind).end());
   if (key.kind == KeyKind::topology) words = bare_topologies();
   if (!words.empty()) field.choices = {""};
-  field.choices.append_range(words);
+  field.choices.insert(field.choices.end(), words.begin(), words.end());
   if (key.word == "loss" || key.word == "duplicate") field.usual = "0%";
   return field;
 }

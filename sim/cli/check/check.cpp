@@ -149,7 +149,7 @@ class Checker {
     if (!base) return add(overrides_.variant, unreadable(problems));
     std::set<std::string> said;
     give_advice(*base, said);
-    add(overrides_.variant, judge(base, file, overrides_));
+    add(overrides_.variant, judge(base));
     if (!overrides_.variant.empty()) return;
     for (const VariantSpec& variant : base->scenario.variants) {
       if (signal_ != 0) return;

@@ -135,7 +135,7 @@ class ConfLines {
       const Origin origin{file.file->source.path, line.line};
       const std::vector<std::size_t> included = included_by(line, file);
       if (!is_include(conf_words(line.text))) {
-        lines.push_back({line.text, {"", origin, {0, order}, false, line.line >= printed}, file.file});
+        lines.push_back({line.text, {"", origin, {0, order}, line.line >= printed}, file.file});
       } else if (included.empty()) {
         settings_.warnings.add(warning_at(origin, say(kIncludeUnread)));
         settings_.add_unread("include", origin, say(kIncludeUnread));

@@ -163,8 +163,7 @@ MeasureSource unanswered_source() {
                   owned(kHelp),
                   "peticiones aún sin respuesta",
                   Harm::none,
-                  {.role = MetricRole::unanswered},
-                  true};
+                  {.role = MetricRole::unanswered}};
   return source;
 }
 
