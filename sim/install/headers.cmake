@@ -8,7 +8,7 @@ set(named_headers
   causes/why.hpp explain/explainer.hpp explain/why_text.hpp programs/load.hpp report/report.hpp report/report_json.hpp
   report/report_text.hpp run/library.hpp run/session.hpp run/simulation.hpp story/inspect.hpp trace/record.hpp
   # The sources that netsplit_program() and `new` write include these.
-  protocols/split_brain/any_strategy.hpp protocols/split_brain/strategies/*.hpp scenario/shipped.hpp)
+  protocols/split_brain/any_strategy.hpp protocols/split_brain/strategies/*.hpp run/version.hpp scenario/shipped.hpp)
 
 block(PROPAGATE installed_headers)
   list(TRANSFORM named_headers PREPEND "${PROJECT_SOURCE_DIR}/sim/")

@@ -86,9 +86,7 @@ class Page {
     if (!report_.variant.empty()) name += " · " + in(report_.variant_title);
     if (report_.ending == RunReport::Ending::out_of_events)
       return out_.line(in(sentence::verdict_broken, name, count(report_.counters.events)), Ink::red);
-    const std::string sign = in(good                      ? sentence::verdict_ok
-                                : report_.all_as_stated() ? sentence::verdict_untested
-                                                          : sentence::verdict_failed);
+    const std::string sign = in(good ? sentence::verdict_ok : sentence::verdict_failed);
     out_.line(report_.expected.empty()
                   ? in(sentence::verdict_none, sign, name)
                   : in(sentence::verdict_line, sign, name, report_.confirmed(), report_.expected.size()),
@@ -166,9 +164,6 @@ class Page {
     } else if (failed != 0) {
       text = in(sentence::result_unexpected, unexpected_verdicts());
       ink = Ink::red;
-    } else if (report_.confirmed() != report_.expected.size()) {
-      text = in(sentence::result_open, unexpected_verdicts());
-      ink = Ink::yellow;
     } else if (report_.expected.empty()) {
       text = in(sentence::result_none);
       ink = Ink::plain;

@@ -32,7 +32,6 @@ inline constexpr Text result_all_fail{
     "Resultado: {0:falla la expectativa|fallan todas las expectativas}, como prevé el escenario."};
 inline constexpr Text result_unexpected{"Result: NOT as expected: {}.", "Resultado: NO es el previsto: {}."};
 inline constexpr Text verdict_untested{"UNTESTED", "SIN PROBAR"};
-inline constexpr Text result_open{"Result: {}.", "Resultado: {}."};
 inline constexpr Text result_failed{"{0} of {1} {1:expectation|expectations} failed",
                                     "{0:falló|fallaron} {0} de {1} {1:expectativa|expectativas}"};
 inline constexpr Text result_untested{

@@ -24,7 +24,8 @@ TEST_CASE("a letter or a symbol takes two columns exactly if utf8proc says so") 
     const std::string text(bytes.begin(), bytes.begin() + size);
     if ((netsplit::display_width(text) == 2) != (utf8proc_charwidth(code) == 2)) others += text;
   }
-  CHECK(others == "");
+  INFO(others);
+  CHECK(others.empty());
 }
 
 }  // namespace width_test

@@ -100,11 +100,12 @@ TEST_CASE("trusting one node again does not follow from suspecting another") {
 }
 
 TEST_CASE("the silence of a node that shut down leads to the reason for its shutdown") {
-  // SEED
-  const Run run(1210, R"("phi-accrual", "membership", "split-brain", "singleton")", R"(
-      {"name": "stall", "at": "57500ms", "pause": "d", "for": "24s"},
-      {"name": "split", "at": "41500ms", "split": "a..b | c..e", "for": "25s"})");
-  const std::uint32_t suspects = run.find("c", "suspect", 70, "a");
+  // Node a still runs when the split ends, and shuts down at 38 s.
+  const Run run(
+      21, R"("phi-accrual", {"membership": {"transport": "datagrams"}}, "split-brain", "singleton")", R"(
+      {"name": "split", "at": "10s", "split": "a..b | c..e", "for": "22500ms"},
+      {"name": "stall", "at": "36s", "pause": "d", "for": "13s"})");
+  const std::uint32_t suspects = run.find("c", "suspect", 40, "a");
   CHECK(run.kind_of(run.cause(suspects)) == "shut-down");
   CHECK(run.faults(suspects) == Names{"split"});
 }

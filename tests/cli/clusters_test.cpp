@@ -16,7 +16,7 @@ using namespace netsplit::tests;
 
 namespace {
 
-const std::string kData = source_dir() + "/tests/data/";
+const std::string kData = source_dir() + "/docs/examples/";
 
 }  // namespace
 

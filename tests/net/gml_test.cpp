@@ -77,7 +77,7 @@ TEST_CASE("GML may have its keys in any order, lists within nodes, and edges bef
   CHECK_FALSE(read.edges[0].directed);
 }
 
-TEST_CASE("letters beyond ASCII are escaped by number or by name, or are UTF-8 or ISO 8859-1") {
+TEST_CASE("letters beyond ASCII are escaped by number or by name, or are UTF-8") {
   const auto label = [](const std::string& written) {
     return graph_of_gml("graph [ node [ id 0 label \"" + written + "\" ] ]").nodes[0].label;
   };
@@ -85,7 +85,6 @@ TEST_CASE("letters beyond ASCII are escaped by number or by name, or are UTF-8 o
   CHECK(label("M&#xE1;laga") == "Málaga");
   CHECK(label("M&aacute;laga &amp; &Oslash;re") == "Málaga & Øre");
   CHECK(label("Málaga") == "Málaga");
-  CHECK(label("M\xe1laga") == "Málaga");
   CHECK(label("&#321;&#243;d&#378;") == "Łódź");
   CHECK(label("&#119070;") == "𝄞");
   for (const char* text : {"A & B", "&unknown;", "&#55296;", "&#x110000;", "&#;", "R&D; more"})

@@ -212,7 +212,8 @@ TEST_CASE("what is no GraphML is said to be none") {
   CHECK(error_of("{\"nodes\": []}") == "1: this is neither GraphML nor GML");
   CHECK(error_of(std::string("\x7f"
                              "ELF\0\1\2",
-                             7)) == "0: this is neither GraphML nor GML");
+                             7))
+            .starts_with("1: this is not text in UTF-8"));
   CHECK(error_of("<svg/>") == "0: this is XML, but no GraphML: its root is <svg>");
   CHECK(error_of("<graphml/>") == "0: there is no <graph> in it");
   CHECK(error_of("<graphml><graph/><graph/></graphml>") == "0: there is more than one <graph> in it");
@@ -306,7 +307,7 @@ TEST_CASE("a file is read from disk, and one that cannot be says why") {
   };
   const fs::path folder = fs::temp_directory_path();
   CHECK(error(folder / "netsplit-no-such-file.graphml") == "there is no such file");
-  CHECK(error(folder) == "this is not a regular file");
+  CHECK(error(folder) == "this is a directory, not a file");
   CHECK(error("/dev/zero") == "this is not a regular file");
   const std::unique_ptr<std::FILE, int (*)(std::FILE*)> scratch(std::tmpfile(), std::fclose);
   REQUIRE(scratch);
@@ -317,7 +318,7 @@ TEST_CASE("a file is read from disk, and one that cannot be says why") {
   REQUIRE(read.has_value());
   CHECK(read.value().nodes.size() == 3);
   fs::resize_file(here, kMostGraphmlBytes + 1);  // Sparse: it takes no room.
-  CHECK(error(here) == "too large: 64 MiB is the most");
+  CHECK(error(here) == "the file is larger than 64 MiB, which is the limit");
 }
 
 }  // namespace netsplit

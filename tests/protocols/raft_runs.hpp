@@ -39,6 +39,16 @@ struct RaftRun {
         failed.push_back(run.blueprint().scenario.expectations[e].claim.text);
     return failed;
   }
+
+  /// Leaves out the conditions that were not tested.
+  std::vector<std::string> violations() const {
+    const Simulation run = run_text(text());
+    std::vector<std::string> violated;
+    for (std::size_t e = 0; e < run.judge().judgements().size(); ++e)
+      if (run.judge().judgements()[e].verdict == Verdict::failed)
+        violated.push_back(run.blueprint().scenario.expectations[e].claim.text);
+    return violated;
+  }
 };
 
 inline void check_raft(RaftRun run, int seeds = 4) {

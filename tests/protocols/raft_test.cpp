@@ -44,7 +44,8 @@ void check_schedule(const Mistake& mistake, const std::vector<std::string>& step
                       .length = "15s",
                       .timeline = fmt::format("{}, {}", stand(1000, "a"), fmt::join(steps, ", ")),
                       .expect = R"({"finally": "register.linearizable", "despite": "do-1"})"};
-    return run.failures();
+    // Most schedules have no successful operation, so their history is untested.
+    return run.violations();
   };
   CHECK(failures("none").empty());
   CHECK(std::ranges::count(failures(mistake.bug), mistake.breaks) == 1);

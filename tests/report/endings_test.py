@@ -166,20 +166,16 @@ class Endings(unittest.TestCase):
         answer = json.loads(self.netsplit("compare", "s.json", "--over", "load.patience=2s,40s", "--seeds", "1..5", "--json"))
         self.assertEqual(answer["answer"], "No recommendation. Every setting ended badly in every run.")
 
-    def test_a_merge_keeps_the_measures_that_all_parts_have(self):
+    def test_a_merge_refuses_the_part_of_another_version(self):
         self.report(web([]))
         for part in "01":
             self.netsplit("batch", "s.json", "--seeds", "1..2", "--part", f"{part}/2", "-o", f"{part}.db")
-        for release, removal in (
-            ("0.4.0", "DELETE FROM measure WHERE name = 'requests.still-waiting'"),
-            ("0.2.0", "DELETE FROM measure WHERE name IN ('request.outage', 'request.stalled'); DROP TABLE meaning"),
-        ):
-            with closing(sqlite3.connect(self.folder / "1.db")) as old:
-                old.executescript(removal)
-                names = old.execute("SELECT name FROM measure").fetchall()
-            self.netsplit("batch", "merge", "0.db", "1.db", "-o", f"{release}.db")
-            with closing(sqlite3.connect(self.folder / f"{release}.db")) as merged:
-                self.assertEqual(merged.execute("SELECT name FROM measure").fetchall(), names)
+        with closing(sqlite3.connect(self.folder / "1.db")) as old:
+            old.executescript("UPDATE batch SET version = '0.5.0'")
+        with self.assertRaisesRegex(AssertionError, "written by netsplit 0.5.0"):
+            self.netsplit("batch", "merge", "0.db", "1.db", "-o", "all.db")
+        self.assertFalse((self.folder / "all.db").exists())
+        self.netsplit("compare", "1.db")
 
     def test_a_file_without_meanings_gives_the_same_answer(self):
         self.netsplit("batch", "arena/3-2", "--strategies", "keep-majority,down-all", "--seeds", "1..2", "-o", "r.db")

@@ -32,7 +32,8 @@ FILES = {
     "ring.graphml": GRAPHML,
     "graphml.json": ON_GRAPH % "ring.graphml",
     "application.conf": '# año\ninclude "more.conf"\n',
-    "more.conf": "# año\npekko.cluster.split-brain-resolver.active-strategy = keep-oldest\n",
+    "more.conf": '# año\npekko.cluster.downing-provider-class = "org.apache.pekko.cluster.sbr.SplitBrainResolverProvider"\n'
+    "pekko.cluster.split-brain-resolver.active-strategy = keep-oldest\n",
     "vm.args": "# año\n-kernel net_ticktime 20\n",
 }
 GRADE = "grade class/answers --key class/key.json -o marks"
@@ -57,6 +58,10 @@ READERS = [
     ("class/answers/02-bruno-munoz.csv", "course class --collect class/answers"),
     ("class/key.json", GRADE),
 ]
+
+
+def observed(result):
+    return re.findall(r'"kind": "[\w-]+"', result[1])
 
 
 class Readers(unittest.TestCase):
@@ -85,7 +90,8 @@ class Readers(unittest.TestCase):
         for name, command in READERS:
             file = self.home / name
             saved = file.read_bytes()
-            text = saved.decode("utf-8-sig")
+            # Without its line feed, the last byte would be a part of the content.
+            text = saved.decode("utf-8-sig").removesuffix("\n") + "\n"
             clean = self.netsplit(command)
             self.assertEqual(clean[0], 0, f"{command}\n{clean[1]}")
             for encoding in ENCODINGS:
@@ -106,7 +112,7 @@ class Readers(unittest.TestCase):
         (self.home / "small.json").write_bytes(("\r\n" + SMALL).encode("cp1252"))
         code, printed = self.netsplit("run small.json")
         self.assertEqual(code, 2)
-        self.assertIn(f"small.json:2: {MESSAGE}; save the file as UTF-8", printed)
+        self.assertIn(f"small.json:2: {MESSAGE}. Save the file as UTF-8", printed)
 
     def test_a_long_log_in_utf_16_keeps_its_lines(self):
         clean = self.netsplit("replay night --json -q")
@@ -114,7 +120,6 @@ class Readers(unittest.TestCase):
         text = log.read_text(encoding="utf-8")
         # The filler is longer than a block, and has an emoji on each border at an even offset.
         log.write_bytes(("\ufeff" + text + " " * (len(text) % 2) + "😀" * 100_000 + "\n").encode("utf-16-le")[:-1])
-        observed = lambda result: re.findall(r'"kind": "[\w-]+"', result[1])
         result = self.netsplit("replay night --json -q")
         self.assertGreater(len(observed(clean)), 5)
         self.assertEqual((result[0], observed(result)), (clean[0], observed(clean)))

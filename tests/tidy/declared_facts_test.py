@@ -28,9 +28,6 @@ OTHER_MEANINGS = {
     ("gui/model/scene/card.cpp", "service"),  # a noun for a node
     ("gui/web/pages/embedded_assets.cpp", "service"),  # an icon
     ("gui/web/live/live_cluster.cpp", "orders"),  # the runs that a search orders
-    ("sim/batch/prepare.cpp", "probe.outage"),  # a measure that the results files of 0.2.0 lack
-    ("sim/batch/prepare.cpp", "charges.repeated"),  # those of 0.4.0 lack this one and the next
-    ("sim/batch/prepare.cpp", "keys.moving-time"),
     ("gui/window/cluster/incident_lanes.cpp", "singleton"),  # the look of a band in a report
 }
 # These places tell two verbs of one effect apart.

@@ -54,7 +54,7 @@ TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the
   CHECK(has(ended.out, "\nSupuestos:\n"));
   CHECK(has(ended.out, "\n2 fallos, "));
   CHECK(has(ended.out, "\n8 ejecuciones en "));
-  CHECK_FALSE(has(ended.out, "majority-crash"));
+  CHECK_FALSE(has(unwrapped(ended.out), "cae algo más de la mitad"));
   CHECK_FALSE(has(ended.out, "down-all"));
   CHECK(has(ended.out, "stable-after = 20s"));
   const Ended varied = call({"compare", "--members", kAnswer, "--splits", "crash", "--strategies",

@@ -47,7 +47,7 @@ class Files(unittest.TestCase):
         self.assertEqual(ended.returncode, 0, ended.stdout + ended.stderr)
 
     def test_asynchronous_patroni_loses_writes_and_its_run_shows_that(self):
-        ended = self.review("patroni.yml", (DATA / "databases/patroni.yml").read_text())
+        ended = self.review("patroni.yml", (DATA.parents[1] / "docs/examples/patroni.yml").read_text())
         found = json.loads(ended.stdout)
         self.assertEqual((ended.returncode, found["finding"]), (1, "writes-lost"))
         self.assertIn("synchronous_mode: true", found["fix"])
@@ -98,7 +98,7 @@ class Files(unittest.TestCase):
 
     def test_a_terminal_gets_a_first_result_before_the_answer(self):
         screen, terminal = pty.openpty()
-        command = [PROGRAM, "review", DATA / "databases/patroni.yml", "--nodes", "3"]
+        command = [PROGRAM, "review", DATA.parents[1] / "docs/examples/patroni.yml", "--nodes", "3"]
         shown = b""
         with subprocess.Popen(command, stdout=terminal, stderr=terminal, env={**os.environ, "TERM": "xterm"}) as review:
             os.close(terminal)
@@ -230,16 +230,15 @@ class Layouts(unittest.TestCase):
 class Storms(unittest.TestCase):
     def finds(self, condition, runs, *flags):
         ended = call(
-            "hunt", DATA / "patroni-storm.json", "--vary", "storm", "--break", condition, "--runs", runs, "-q", "-o", "-", *flags
+            "hunt", DATA / "patroni-storm.json", "--vary", "series", "--break", condition, "--runs", runs, "-q", "-o", "-", *flags
         )
         self.assertIn(ended.returncode, (0, 1), ended.stderr)
         return ended.returncode == 0
 
     def test_only_the_synchronous_mode_keeps_all_writes(self):
         self.assertTrue(self.finds("never db2.primary or db3.primary", 10))
-        # The guarantee begins when the first leader has stored its name. Even storms spare that start.
-        self.assertTrue(self.finds("kept", 100, "--even-storms", "--set", "patroni.synchronous-mode=false"))
-        self.assertFalse(self.finds("kept", 1000, "--even-storms", "--seed", FIRST_SEED))
+        self.assertTrue(self.finds("kept", 100, "--set", "patroni.synchronous-mode=false"))
+        self.assertFalse(self.finds("kept", 1000, "--seed", FIRST_SEED))
 
 
 if __name__ == "__main__":

@@ -222,7 +222,7 @@ class Verdicts(Reviews):
 
     def test_a_remedy_that_no_new_seeds_confirmed_is_not_named(self):
         # Only 2 of 21 such cuts lose writes, so new seeds could be free of a loss by chance.
-        answer = self.review("../databases/patroni.yml", "short-cut.json")
+        answer = self.review("../../../docs/examples/patroni.yml", "short-cut.json")
         (risk,) = answer["risks"]
         self.assertLess(10 * risk["runs-with-harm"], risk["runs"])
         self.assertEqual((risk["unsafe"], risk["removed-by"], risk["remedy-lines"], risk["price"]), (True, None, [], None))

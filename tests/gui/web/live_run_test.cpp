@@ -131,7 +131,7 @@ TEST_CASE("a page is told how long a run of minutes would take, and keeps the ru
   REQUIRE(answer.find("takes") != nullptr);
   CHECK(answer.find("takes")->integer() > 60);
   const Json why = answer_of(run, Json{{"ask", "why"}, {"line", 0}});
-  CHECK_FALSE(why.find("because")->items().empty());
+  CHECK_FALSE(why.find("lines")->items().empty());
 }
 
 TEST_CASE("a page offers what a scenario may be run with, and takes it") {
@@ -155,8 +155,8 @@ TEST_CASE("a page is told why, and what is wrong") {
   const auto lines = answer.at("/run/happened")->items().size();
   REQUIRE(lines > 1);
   const Json why = answer_of(run, Json{{"ask", "why"}, {"line", lines - 1}});
-  CHECK_FALSE(why.find("because")->items().empty());
-  CHECK_FALSE(answer_of(run, Json{{"ask", "why"}, {"expected", 0}}).find("because") == nullptr);
+  CHECK_FALSE(why.find("lines")->items().empty());
+  CHECK_FALSE(answer_of(run, Json{{"ask", "why"}, {"expected", 0}}).find("lines") == nullptr);
 
   Json broken = question;
   broken.add("text", "{\"nodes\": 3,\n \"network\": {\"delay\": 350}}");
