@@ -10,7 +10,7 @@
 
 namespace width_test {
 
-TEST_CASE("a letter or a symbol takes two columns exactly if utf8proc says so") {
+TEST_CASE("a letter or a symbol takes two columns exactly if it does in utf8proc") {
   CHECK(netsplit::display_width("⚡ñ漢") == 5);
   std::string others;
   for (utf8proc_int32_t code = 0x20; code <= 0xffff; ++code) {

@@ -2,7 +2,6 @@
 // A recorded run with its scene.
 
 #include <algorithm>
-#include <fstream>
 #include <iterator>
 
 #include "gui/model/playback/player.hpp"
@@ -11,6 +10,7 @@
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tests/gui/model/scene/flaws.hpp"
+#include "tests/support/catch.hpp"
 #include "tests/support/paths.hpp"
 #include "tests/support/run_text.hpp"
 
