@@ -97,6 +97,15 @@ void TextDecoder::discard(std::string_view rest, std::string& text) {
 }
 
 void TextDecoder::add(std::string_view converted, std::string& text) {
+  // Unicode has no such character. It is the CR LF of a line in ASCII that a program has appended to UTF-16.
+  constexpr std::string_view kMisreadLineEnd = "\u0A0D";
+  if (const auto at =
+          encoding_.line_feed.size() == 2 ? converted.find(kMisreadLineEnd) : std::string_view::npos;
+      at != std::string_view::npos) {
+    add(converted.substr(0, at), text);
+    discard(kMisreadLineEnd, text);
+    return add(converted.substr(at + kMisreadLineEnd.size()), text);
+  }
   // Some editors put a second mark before the first.
   constexpr std::string_view kMark = "\uFEFF";
   while (is_at_start_ && converted.starts_with(kMark)) converted.remove_prefix(kMark.size());

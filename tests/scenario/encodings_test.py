@@ -119,7 +119,7 @@ class Readers(unittest.TestCase):
         log = self.home / "night/cart-0.log"
         text = log.read_text(encoding="utf-8")
         # The filler is longer than a block, and has an emoji on each border at an even offset.
-        log.write_bytes(("\ufeff" + text + " " * (len(text) % 2) + "😀" * 100_000 + "\n").encode("utf-16-le")[:-1])
+        log.write_bytes(("\ufeff" + text + " " * (len(text) % 2) + "😀" * 100_000 + ".\n").encode("utf-16-le")[:-1])
         result = self.netsplit("replay night --json -q")
         self.assertGreater(len(observed(clean)), 5)
         self.assertEqual((result[0], observed(result)), (clean[0], observed(clean)))

@@ -54,6 +54,8 @@ std::vector<clusters::MembersAnswer> answers_of(const std::string& word, std::ve
   const auto bytes = is_pasted ? word : read_json_bytes(path, problems);
   std::vector<clusters::MembersAnswer> answers;
   if (bytes && is_cluster_log(decode_damaged_text(*bytes))) {
+    if (const auto text = decode_text(*bytes); !text)
+      problems.add(problem_of(name, text.error(), Severity::warning));
     for (logs::LoggedDecision& decision : logs::logged_decisions({name, *bytes})) {
       answers.push_back(std::move(decision.view));
       logged.push_back(std::move(decision.sentence));
@@ -64,7 +66,7 @@ std::vector<clusters::MembersAnswer> answers_of(const std::string& word, std::ve
   return answers;
 }
 
-DecideInput read_answers(const Arguments& arguments) {
+DecideInput read_answers(const Arguments& arguments, const Terminal& terminal) {
   Problems problems;
   std::vector<UserText> logged;
   std::vector<clusters::MembersAnswer> answers;
@@ -84,6 +86,7 @@ DecideInput read_answers(const Arguments& arguments) {
       answers.push_back(std::move(answer));
     }
   if (problems.has_errors()) throw BadInput(std::move(problems));
+  if (!problems.empty()) complain(terminal, problems);
   return {clusters::LiveCluster(std::move(answers)), std::move(logged)};
 }
 
@@ -105,7 +108,7 @@ void take_settings(const config::Settings& file, bool is_all, DecideInput& input
 }  // namespace
 
 DecideInput read_decide_input(const Arguments& arguments, const Terminal& terminal) {
-  DecideInput input = read_answers(arguments);
+  DecideInput input = read_answers(arguments, terminal);
   const auto file = configured(arguments, terminal);
   const bool is_all = arguments.has("--all");
   input.strategy = arguments.value("--strategy").value_or("");

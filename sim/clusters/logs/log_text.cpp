@@ -35,8 +35,10 @@ void LogText::decode_pending() {
   // The last bytes may begin a line feed.
   const std::size_t held = has_ended_ ? 0 : std::min(line_feed_.size() - 1, bytes.size());
   const std::string_view incomplete = decoder_.append(bytes.substr(0, bytes.size() - held), text_);
-  // Half of the last line feed is no loss.
-  if (has_ended_ && incomplete != "\n") decoder_.discard(incomplete, text_);
+  if (!text_.empty()) ends_in_ascii_ = static_cast<unsigned char>(text_.back()) < 0x80U;
+  // Half of the last line feed is no loss. After other characters, it may end lines that were appended in
+  // ASCII.
+  if (has_ended_ && (incomplete != "\n" || !ends_in_ascii_)) decoder_.discard(incomplete, text_);
   pending_.erase(0, has_ended_ ? pending_.size() : pending_.size() - held - incomplete.size());
 }
 

@@ -19,6 +19,8 @@ class LogText {
   std::string_view next();
   /// The first line with bytes that are no text. 0 if there was none so far.
   std::uint32_t bad_line() const { return decoder_.bad_line(); }
+  /// In UTF-16, one bad line can hide any number of lines in another encoding.
+  bool may_lack_lines() const { return bad_line() != 0 && line_feed_.size() > 1; }
 
  private:
   void decode_pending();
@@ -29,7 +31,7 @@ class LogText {
   /// The bytes that are read but not decoded. They begin with a character.
   std::string pending_;
   std::string text_;
-  bool has_ended_ = false;
+  bool has_ended_ = false, ends_in_ascii_ = true;
 };
 
 }  // namespace netsplit::logs

@@ -139,9 +139,10 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
   };
   const std::string last = cut_lines(head, rest, add);
   // A single line was pasted, not copied from a file.
-  if (number > 0 && is_cut_short(last)) return say(kBrokenEnd, number + 1);
-  if (!last.empty()) add(last);
+  const bool is_last_cut = number > 0 && is_cut_short(last);
+  if (!last.empty() && !is_last_cut) add(last);
   if (first_damaged > 0) return say(kNotText, first_damaged);
+  if (is_last_cut) return say(kBrokenEnd, number + 1);
   return header && !row.empty() ? say(kBrokenEnd, first_of_row) : UserText{};
 }
 
@@ -203,6 +204,7 @@ void read_log(const std::string& name, std::string_view first_bytes, const Block
     warnings.add({printable(name), {}, "", lost, {}, Severity::warning});
     logs.lacks_lines = true;
   }
+  logs.lacks_lines = logs.lacks_lines || text.may_lack_lines();
   if (text.bad_line() != 0)
     warnings.add(problem_of(printable(name), not_text_at(text.bad_line()), Severity::warning));
 }

@@ -146,8 +146,7 @@ TEST_CASE("the page has the tables that bookmarks show, as they were there") {
 
 TEST_CASE("texts of a page cannot end the element or the line that they stand in") {
   const std::string text = "</script>&\"\\\n\xe2\x80\xa8\xe2\x80\xa9\xc3\xb1";
-  CHECK(PageJson().text(text).take() ==
-        "\"\\u003c/script\\u003e\\u0026\\u0022\\u005c\\u000a\\u2028\\u2029\xc3\xb1\"");
+  CHECK(PageJson().text(text).take() == "\"\\u003c/script\\u003e\\u0026\\\"\\\\\\n\\u2028\\u2029\xc3\xb1\"");
   CHECK(PageJson().open('[').number(1).text("a").open('{').key("k").number(-2).close('}').close(']').take() ==
         "[1,\"a\",{\"k\":-2}]");
   CHECK(microseconds(SimTime{Duration{1999}}) == 1);
