@@ -23,6 +23,7 @@
 #include "sim/batch/sentences.hpp"
 #include "sim/batch/store.hpp"
 #include "sim/batch/store_parts.hpp"
+#include "sim/run/version.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::batch {
@@ -43,8 +44,12 @@ constexpr Text kMergeOtherPlan{"the plan of this file differs from that of {0}: 
                                "el plan de este archivo es distinto del de {0}: {1}, no {2}"};
 constexpr Text kMergeOtherPlanHint{"leave this file out, or run it again with the plan of the others",
                                    "deje fuera este archivo, o vuelva a ejecutarlo con el plan de los demás"};
-constexpr Text kMergeOtherVersion{"this file was written by netsplit {0}, but {2} by netsplit {1}",
-                                  "este archivo lo escribió netsplit {0}, pero {2} lo escribió netsplit {1}"};
+constexpr Text kMergeOtherVersion{
+    "this file was written by netsplit {0}, so this version ({1}) cannot merge it",
+    "este archivo lo escribió netsplit {0}, así que esta versión ({1}) no puede fusionarlo"};
+constexpr Text kMergeOldPartHint{
+    "merge it with that version, or run its plan again with `batch OLD.sqlite -o NEW.sqlite`",
+    "fusiónelo con aquella versión, o repita su plan con `batch VIEJO.sqlite -o NUEVO.sqlite`"};
 constexpr Text kMergeOtherVersionHint{"run one of the two again, with the version of the other",
                                       "vuelva a ejecutar uno de los dos, con la versión del otro"};
 constexpr Text kMergeOtherMeasures{"the metrics of this file differ from those of {}",
@@ -93,9 +98,6 @@ void compare_with_first(const std::string& path, const storing::Found& found, SQ
   if (!hold_same_plan(survey.files.front(), survey.plan.plan_hash, path, found.plan_hash))
     storing::refuse(path, say(kMergeOtherPlan, first, found.plan_hash, survey.plan.plan_hash),
                     say(kMergeOtherPlanHint));
-  if (found.version != survey.plan.version || found.format != survey.plan.format)
-    storing::refuse(path, say(kMergeOtherVersion, found.version, survey.plan.version, first),
-                    say(kMergeOtherVersionHint));
   if (measures_of(db) != survey.measures)
     storing::refuse(path, say(kMergeOtherMeasures, first), say(kMergeOtherVersionHint));
   if (found.commit != survey.plan.commit && survey.merged.other_build.empty())
@@ -133,6 +135,8 @@ void look_at(const std::string& path, Survey& survey) {
   db->exec("BEGIN");
   const storing::Found found = storing::look_into(*db);
   storing::check_format(path, found);
+  if (found.version != version())
+    storing::refuse(path, say(kMergeOtherVersion, found.version, version()), say(kMergeOldPartHint));
   if (survey.files.empty()) {
     survey.plan = found;
     survey.measures = measures_of(*db);

@@ -134,7 +134,7 @@ std::vector<std::pair<PlacedFault, Tested>> possible_faults(Catalogue catalogue,
     if (std::ranges::contains(required, entry.fault.name, name_of)) add(entry, Tested::always);
     else add(entry, is_usual ? Tested::by_default : Tested::if_named);
   }
-  if (subject_of(cluster.system).rules().has_resolver)
+  if (subject_of(cluster.system).rules().has_membership)
     for (const CatalogueEntry& entry : group_cuts(cluster))
       if (!std::ranges::contains(catalogue.entries, entry.fault.name, name_of)) add(entry, Tested::if_named);
   return faults;
