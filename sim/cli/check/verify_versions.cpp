@@ -10,8 +10,9 @@ constexpr Text kOtherBuildLine{"  run by netsplit {0}, repeated by {1}\n",
                                "  ejecutado por netsplit {0}, repetido por {1}\n"};
 constexpr Text kChangesOfSources{"  One of the two programs was built from changed sources.\n",
                                  "  Uno de los dos programas se compiló con el código modificado.\n"};
-constexpr Text kSeeChangelog{"  The upgrade steps in CHANGELOG.md name the models that have changed.\n",
-                             "  Los pasos de actualización de CHANGELOG.md indican qué modelos han cambiado.\n"};
+constexpr Text kSeeChangelog{
+    "  The upgrade steps in CHANGELOG.md name the models that have changed.\n",
+    "  Los pasos de actualización de CHANGELOG.md indican qué modelos han cambiado.\n"};
 
 }  // namespace
 

@@ -80,9 +80,9 @@ TEST_CASE("a log keeps all other lines if one has a stray byte or lacks its last
 }
 
 TEST_CASE("lines in ASCII after lines in UTF-16 are reported, whatever their length") {
-  std::mt19937 random(1);
   for (const char* appended : {"even\r\n", "odd\r\n", "odd\r\nodd\r\n"}) {
     const std::string bytes = saved_log(Saved::little_endian) + appended;
+    std::mt19937 random(bytes.size());
     CHECK(read_in_blocks(bytes, random).bad_line == kLines + 1);
     const auto text = decode_text(bytes);
     REQUIRE_FALSE(text);
