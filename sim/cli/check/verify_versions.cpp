@@ -2,6 +2,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/run/version.hpp"
+#include "sim/scenario/problem.hpp"
 
 namespace netsplit::cli {
 namespace {
