@@ -114,6 +114,13 @@ class Readers(unittest.TestCase):
         self.assertEqual(code, 2)
         self.assertIn(f"small.json:2: {MESSAGE}. Save the file as UTF-8", printed)
 
+    def test_a_log_that_changes_its_encoding_gets_the_message(self):
+        lines = (self.home / "split/c.log").read_text(encoding="utf-8").splitlines()
+        first, rest = "\r\n".join(lines[:10]) + "\r\n", "\r\n".join(lines[10:]) + "\r\n"
+        for data in first.encode("utf-16") + rest.encode(), first.encode() + rest.encode("utf-16-le"):
+            (self.home / "c.log").write_bytes(data)
+            self.assertIn(f"c.log:11: {MESSAGE}", self.netsplit("decide --all c.log")[1])
+
     def test_a_long_log_in_utf_16_keeps_its_lines(self):
         clean = self.netsplit("replay night --json -q")
         log = self.home / "night/cart-0.log"

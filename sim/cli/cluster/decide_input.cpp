@@ -48,14 +48,18 @@ std::string_view system_of(std::string_view node) {
 
 /// The word is a path, or a pasted line.
 std::vector<clusters::MembersAnswer> answers_of(const std::string& word, std::vector<UserText>& logged,
-                                                Problems& problems) {
+                                                Problems& problems, const Terminal& terminal) {
   const bool is_pasted = is_cluster_log(word);
   const std::string path = is_pasted ? "decide" : example_path(word), name = path == "-" ? "stdin" : path;
   const auto bytes = is_pasted ? word : read_json_bytes(path, problems);
   std::vector<clusters::MembersAnswer> answers;
   if (bytes && is_cluster_log(decode_damaged_text(*bytes))) {
-    if (const auto text = decode_text(*bytes); !text)
-      problems.add(problem_of(name, text.error(), Severity::warning));
+    // The warning comes first, because the damage may be why the log has no decision.
+    if (const auto text = decode_text(*bytes); !text) {
+      Problems damage;
+      damage.add(problem_of(name, text.error(), Severity::warning));
+      complain(terminal, damage);
+    }
     for (logs::LoggedDecision& decision : logs::logged_decisions({name, *bytes})) {
       answers.push_back(std::move(decision.view));
       logged.push_back(std::move(decision.sentence));
@@ -71,7 +75,7 @@ DecideInput read_answers(const Arguments& arguments, const Terminal& terminal) {
   std::vector<UserText> logged;
   std::vector<clusters::MembersAnswer> answers;
   for (const std::string& word : arguments.words())
-    for (clusters::MembersAnswer& answer : answers_of(word, logged, problems)) {
+    for (clusters::MembersAnswer& answer : answers_of(word, logged, problems, terminal)) {
       const std::string_view system = system_of(answer.self);
       const std::string_view first = answers.empty() ? system : system_of(answers.front().self);
       if (system != first)
@@ -86,7 +90,6 @@ DecideInput read_answers(const Arguments& arguments, const Terminal& terminal) {
       answers.push_back(std::move(answer));
     }
   if (problems.has_errors()) throw BadInput(std::move(problems));
-  if (!problems.empty()) complain(terminal, problems);
   return {clusters::LiveCluster(std::move(answers)), std::move(logged)};
 }
 
