@@ -14,8 +14,8 @@ struct FormingCluster {
   Duration formed{0};
 };
 
-/// The nodes are in the order of their addresses. They come up in the order of their ages, as far as it is
-/// known.
+/// The nodes are in the order of their addresses. Nodes with a known age come up from the oldest
+/// to the youngest.
 FormingCluster forming_cluster(const ModelledCluster& cluster, const Json& stack);
 
 }  // namespace netsplit::clusters

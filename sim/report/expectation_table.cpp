@@ -44,9 +44,9 @@ class ExpectationTable {
     const std::size_t all = report_.expected.size();
     const auto intended = static_cast<std::size_t>(
         std::count_if(report_.expected.begin(), report_.expected.end(), is_intended));
-    std::string title = intended != 0 && report_.confirmed() == all
+    std::string title = intended != 0 && report_.as_stated() == all
                             ? in(kRowTitleWithIntended, all - intended, intended)
-                            : in(kRowTitle, report_.confirmed(), all);
+                            : in(kRowTitle, report_.as_stated(), all);
     if (options_.verbose && report_.points_of() != 0)
       title += in(kRowPoints, report_.points(), report_.points_of());
     const auto is_measured = [](const RunReport::Expected& e) { return e.is_amount && !e.measured.empty(); };

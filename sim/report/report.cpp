@@ -171,11 +171,6 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
   return report;
 }
 
-std::size_t RunReport::confirmed() const {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(expected, [](const Expected& e) { return e.judgement.as_stated; }));
-}
-
 std::size_t RunReport::as_stated() const {
   return static_cast<std::size_t>(std::count_if(expected.begin(), expected.end(),
                                                 [](const Expected& e) { return e.judgement.as_stated; }));

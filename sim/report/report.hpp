@@ -288,8 +288,6 @@ struct RunReport {
   std::vector<UserText> notes;
 
   std::size_t as_stated() const;
-  /// Leaves out those that were not tested.
-  std::size_t confirmed() const;
   std::int64_t points() const;
   std::int64_t points_of() const;
   /// A fault that touched nothing, or expectations that did not come as stated.

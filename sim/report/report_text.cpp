@@ -81,7 +81,7 @@ class Page {
   }
 
   void verdict() {
-    const bool good = report_.confirmed() == report_.expected.size();
+    const bool good = report_.as_stated() == report_.expected.size();
     std::string name = in(report_.title);
     if (!report_.variant.empty()) name += " · " + in(report_.variant_title);
     if (report_.ending == RunReport::Ending::out_of_events)
@@ -89,7 +89,7 @@ class Page {
     const std::string sign = in(good ? sentence::verdict_ok : sentence::verdict_failed);
     out_.line(report_.expected.empty()
                   ? in(sentence::verdict_none, sign, name)
-                  : in(sentence::verdict_line, sign, name, report_.confirmed(), report_.expected.size()),
+                  : in(sentence::verdict_line, sign, name, report_.as_stated(), report_.expected.size()),
               good ? Ink::green : Ink::red);
   }
 
