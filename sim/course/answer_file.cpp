@@ -15,6 +15,7 @@
 #include "sim/base/say.hpp"
 #include "sim/course/csv.hpp"
 #include "sim/course/words.hpp"
+#include "sim/scenario/saved_text.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::course {

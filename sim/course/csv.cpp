@@ -6,8 +6,6 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/escape.hpp"
-#include "sim/base/read_file.hpp"
-#include "sim/scenario/problem.hpp"
 
 namespace netsplit::course {
 namespace {
@@ -19,13 +17,6 @@ std::string quoted_cell(std::string_view text) {
 }
 
 }  // namespace
-
-std::optional<std::string> saved_text(const std::string& file, std::size_t most_bytes) {
-  auto text = read_text_file(file, {most_bytes});
-  if (text) return std::move(*text);
-  if (text.error().kind == ReadError::Kind::not_text) throw BadInput(printable(file), text.error());
-  return {};
-}
 
 std::vector<Cells> csv_rows(std::string_view text) {
   const std::size_t first = text.find_first_of(",;\t");

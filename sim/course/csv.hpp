@@ -1,7 +1,6 @@
 #pragma once
 // Tables as spreadsheets read and save them.
 
-#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,8 +14,6 @@ using Cells = std::vector<std::string>;
 /// Tells a spreadsheet that a file is in UTF-8.
 inline constexpr const char* kByteOrderMark = "\xEF\xBB\xBF";
 
-/// Nothing if the file cannot be read, or has more bytes. Throws BadInput if it is no text.
-std::optional<std::string> saved_text(const std::string& file, std::size_t most_bytes);
 using netsplit::split_rows;
 /// Splits a table that netsplit wrote. Its first comma, semicolon or tab is the separator.
 std::vector<Cells> csv_rows(std::string_view text);

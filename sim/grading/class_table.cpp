@@ -11,6 +11,7 @@
 #include "sim/base/say.hpp"
 #include "sim/grading/class_list.hpp"
 #include "sim/scenario/problem.hpp"
+#include "sim/scenario/saved_text.hpp"
 #include "sim/scenario/sentences.hpp"
 
 namespace netsplit::grading {
@@ -133,7 +134,7 @@ std::vector<course::Cells> untitled_rows(std::string_view text, std::string_view
 ClassTable::ClassTable(const std::string& file, const std::string& name_column) : file_(file) {
   if (std::error_code error; !std::filesystem::exists(file, error) && !error)
     throw BadInput(printable(file), say(kFileMissing));
-  auto text = course::saved_text(file, kLargestList);
+  auto text = saved_text(file, kLargestList);
   if (!text) throw BadInput(printable(file), say(kNoClassList), say(kNoClassListHint));
   text_ = std::move(*text);
   find_titles([](const course::Cells& titles) {

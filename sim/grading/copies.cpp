@@ -8,6 +8,7 @@
 #include "sim/base/say.hpp"
 #include "sim/course/csv.hpp"
 #include "sim/grading/source_shape.hpp"
+#include "sim/scenario/saved_text.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::grading {
@@ -32,7 +33,7 @@ struct HandedFile {
 /// An autograder has no such file, and marks a single program.
 Json solution_shapes() {
   constexpr std::size_t kLargestShapes = 100'000;
-  const auto text = course::saved_text(programs::programs_folder() + "/" + kSolutionShapes, kLargestShapes);
+  const auto text = saved_text(programs::programs_folder() + "/" + kSolutionShapes, kLargestShapes);
   const Json shapes = json_or_text(text.value_or("{}"));
   return shapes.is_object() ? shapes : Json::object();
 }

@@ -10,6 +10,7 @@
 #include "sim/course/reader.hpp"
 #include "sim/labs/lab.hpp"
 #include "sim/run/version.hpp"
+#include "sim/scenario/saved_text.hpp"
 
 namespace netsplit::grading {
 namespace {
@@ -43,7 +44,7 @@ Key::Student read_student(course::FileReader& reader, const Spot& spot) {
 
 void add_lab(const labs::Lab& lab, Fingerprint& digest) {
   for (const std::string& check : lab.checks())
-    digest.add(course::saved_text(check, kLargestFile).value_or(""));
+    digest.add(saved_text(check, kLargestFile).value_or(""));
   for (const labs::Stage& stage : lab.stages)
     for (const labs::Stage* const part : stage.parts()) {
       const labs::Stage::Storm storm = part->storm.value_or(labs::Stage::Storm{});

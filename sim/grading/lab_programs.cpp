@@ -10,6 +10,7 @@
 #include "sim/base/say.hpp"
 #include "sim/course/csv.hpp"
 #include "sim/grading/source_shape.hpp"
+#include "sim/scenario/saved_text.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::grading {
@@ -73,7 +74,7 @@ bool is_untouched(const SourceFile& file, const labs::Lab& lab) {
   const auto is_skeleton_of = [&](std::string_view name, const std::filesystem::path& lab_file) {
     const std::string path =
         (lab_file.parent_path() / labs::skeleton_file(name, extension_of(file.path))).string();
-    const auto text = course::saved_text(path, labs::kLargestLabFile);
+    const auto text = saved_text(path, labs::kLargestLabFile);
     return text && have_same_code(file, {path, *text});
   };
   return is_skeleton_of(lab.name, lab.file) ||

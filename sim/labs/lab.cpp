@@ -10,6 +10,7 @@
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/labs/limits.hpp"
 #include "sim/programs/load.hpp"
+#include "sim/scenario/saved_text.hpp"
 
 namespace netsplit::labs {
 namespace {
@@ -37,7 +38,7 @@ constexpr Text kScaleHelp{"the usual timeout of a solution", "el plazo de espera
 constexpr std::int64_t kMostStageRuns = 100'000, kMostStagePoints = 1000;
 
 std::string text_beside(course::FileReader& reader, const Spot& spot, const std::string& name) {
-  auto text = course::saved_text(reader.beside(name), kLargestLabFile);
+  auto text = saved_text(reader.beside(name), kLargestLabFile);
   if (!text) return reader.error(spot, say(kNoLabFile, shown(name))), std::string();
   std::erase(*text, '\r');
   return *text;

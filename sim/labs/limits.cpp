@@ -7,6 +7,7 @@
 #include "sim/course/csv.hpp"
 #include "sim/programs/load.hpp"
 #include "sim/scenario/reader.hpp"
+#include "sim/scenario/saved_text.hpp"
 
 namespace netsplit::labs {
 namespace {
@@ -46,7 +47,7 @@ std::uint64_t growing_limit(const Json& tree) {
 
 UserText basics(const Lab& lab) {
   const auto text = [](const char* name) {
-    return course::saved_text(programs::programs_folder() + "/labs/" + name, kLargestLabFile).value_or("");
+    return saved_text(programs::programs_folder() + "/labs/" + name, kLargestLabFile).value_or("");
   };
   const UserText events = lab.most_events
                               ? say(kFixedLimit, count_text(static_cast<std::int64_t>(*lab.most_events)))

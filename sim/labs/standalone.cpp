@@ -8,6 +8,7 @@
 
 #include "sim/course/csv.hpp"
 #include "sim/hunt/edit/tree.hpp"
+#include "sim/scenario/saved_text.hpp"
 
 namespace netsplit::labs {
 namespace {
@@ -33,7 +34,7 @@ Json standalone_part(const Stage& part, const std::vector<std::string>& checks,
 
 /// Adds the files beside a check that its lines `from NAME import` and `import NAME` name, and theirs.
 void add_imports(const std::filesystem::path& file, std::vector<std::pair<std::string, std::string>>& files) {
-  std::istringstream lines(course::saved_text(file.string(), kLargestLabFile).value_or(""));
+  std::istringstream lines(saved_text(file.string(), kLargestLabFile).value_or(""));
   for (std::string line; std::getline(lines, line);) {
     std::string keyword, module;
     if (!(std::istringstream(line) >> keyword >> module) || (keyword != "from" && keyword != "import"))
@@ -41,7 +42,7 @@ void add_imports(const std::filesystem::path& file, std::vector<std::pair<std::s
     const std::string name = module + ".py";
     const auto is_added = [&](const auto& added) { return added.first == name; };
     if (module.find_first_of("./") != std::string::npos || std::ranges::any_of(files, is_added)) continue;
-    const auto text = course::saved_text((file.parent_path() / name).string(), kLargestLabFile);
+    const auto text = saved_text((file.parent_path() / name).string(), kLargestLabFile);
     if (!text) continue;
     files.emplace_back(name, *text);
     add_imports(file.parent_path() / name, files);
@@ -58,7 +59,7 @@ std::vector<std::pair<std::string, std::string>> standalone_files(const Lab& lab
   files.reserve(checks.size());
   for (const std::string& check : checks)
     files.emplace_back(fmt::format("check-{}.py", files.size() + 1),
-                       course::saved_text(check, kLargestLabFile).value_or(""));
+                       saved_text(check, kLargestLabFile).value_or(""));
   for (const std::string& check : checks) add_imports(check, files);
   Json whole{{"name", lab.name}, {"title", in_two_languages(lab.title)}};
   if (lab.most_events) whole.add("max-events", *lab.most_events);

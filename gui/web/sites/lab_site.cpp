@@ -13,6 +13,7 @@
 #include "sim/labs/limits.hpp"
 #include "sim/labs/standalone.hpp"
 #include "sim/programs/load.hpp"
+#include "sim/scenario/saved_text.hpp"
 
 namespace netsplit::gui {
 namespace {
@@ -81,7 +82,7 @@ void write_lab(const labs::Lab& lab, const std::vector<labs::Lab>& shipped, Page
   for (const Language language : {Language::english, Language::spanish})
     out.text(lab.file == labs::shipped_lab(lab.name)
                  ? programs::shipped_program(fmt::format("labs/{}/{}", lab.name, skeleton), language)
-                 : course::saved_text(std::filesystem::path(lab.file).replace_filename(skeleton).string(),
+                 : saved_text(std::filesystem::path(lab.file).replace_filename(skeleton).string(),
                                       kLargestFile)
                        .value_or(""));
   out.close(']').key("below").open('[');

@@ -17,6 +17,7 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/grading/lab_marks.hpp"
 #include "sim/run/version.hpp"
+#include "sim/scenario/saved_text.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
@@ -106,7 +107,7 @@ std::uint64_t hidden_seed(const std::filesystem::path& folder) {
   std::error_code ignored;
   if (std::filesystem::exists(file, ignored)) {
     const auto seed = parse_number<std::uint64_t>(
-        course::tidy_spaces(course::saved_text(file, kLargestSeedFile).value_or("")));
+        course::tidy_spaces(saved_text(file, kLargestSeedFile).value_or("")));
     if (!seed) throw BadInput(printable(file), say(kBadSeedFile), say(kBadSeedFileHint));
     return *seed;
   }

@@ -16,6 +16,7 @@
 #include "sim/course/csv.hpp"
 #include "sim/hunt/edit/tree.hpp"
 #include "sim/programs/load.hpp"
+#include "sim/scenario/saved_text.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -46,7 +47,7 @@ struct ReplayedNode {
 /// The node that --node names, or else the one of the file's first line.
 ReplayedNode replayed_node(const std::string& file, const Arguments& arguments) {
   constexpr std::size_t kLargestReplay = 1'000'000'000;
-  const std::string text = course::saved_text(file, kLargestReplay).value_or("");
+  const std::string text = saved_text(file, kLargestReplay).value_or("");
   std::string_view rest = text;
   const auto text_at = [&](const Json& line, const char* key) {
     const Json* const value = line.find(key);

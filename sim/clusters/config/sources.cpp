@@ -13,6 +13,7 @@
 #include "sim/clusters/config/yaml_values.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/json_source.hpp"
+#include "sim/scenario/saved_text.hpp"
 
 namespace netsplit::config {
 namespace {
@@ -72,13 +73,6 @@ constexpr Text kFormatNames[] = {
     {"RabbitMQ's settings", "ajustes de RabbitMQ"}};
 
 /// An include can name any path. Devices and pipes count as missing, and the files of /proc as empty.
-std::optional<std::string> load_included(const std::string& path) {
-  auto text = read_text_file(path, {kLargestFile});
-  if (text) return std::move(*text);
-  if (text.error().kind == ReadError::Kind::not_text) throw BadInput(printable(path), text.error());
-  return {};
-}
-
 /// Blanks all but the content of <hocon>, so that its lines keep their numbers.
 void keep_hocon_element(SourceFile& file) {
   std::string& text = file.text;
@@ -177,7 +171,7 @@ void put_included_last(std::vector<SourceFile>& files) {
 class SourceLoader {
  public:
   explicit SourceLoader(const SettingsRequest& request) : request_(request) {
-    sources_.options = {load_included, request.variables};
+    sources_.options = {[](const std::string& path) { return saved_text(path, kLargestFile); }, request.variables};
   }
 
   Sources load() {
