@@ -111,9 +111,9 @@ TypedFields take_fields(std::string& name) {
 /// When a fault is tested.
 enum class Tested : std::uint8_t { always, by_default, if_named };
 
-/// The faults that can happen in the cluster.
+/// The faults that can happen in the cluster. The cuts of groups come only with `has_names`.
 std::vector<std::pair<PlacedFault, Tested>> possible_faults(Catalogue catalogue, const Cluster& cluster,
-                                                            bool is_shipped) {
+                                                            bool is_shipped, bool has_names) {
   if (is_shipped) fit_shipped_faults(cluster, catalogue);
   std::vector<CatalogueEntry> required;
   if (subject_of(cluster.system).rules().has_resolver) required = goal_faults(cluster);
@@ -134,14 +134,14 @@ std::vector<std::pair<PlacedFault, Tested>> possible_faults(Catalogue catalogue,
     if (std::ranges::contains(required, entry.fault.name, name_of)) add(entry, Tested::always);
     else add(entry, is_usual ? Tested::by_default : Tested::if_named);
   }
-  if (subject_of(cluster.system).rules().has_membership)
+  if (has_names && subject_of(cluster.system).rules().has_membership)
     for (const CatalogueEntry& entry : group_cuts(cluster))
       if (!std::ranges::contains(catalogue.entries, entry.fault.name, name_of)) add(entry, Tested::if_named);
   return faults;
 }
 
 /// Adds the trials of the smaller sizes of a range. Each size that has a fault gets an equal share of it.
-void add_smaller_sizes(const Catalogue& catalogue, Campaign& campaign) {
+void add_smaller_sizes(const Catalogue& catalogue, bool has_names, Campaign& campaign) {
   const std::vector<ClusterRequest> sizes = requests_by_size(campaign.request);
   if (sizes.size() == 1) return;
   for (PlacedFault& placed : campaign.faults) {
@@ -150,7 +150,7 @@ void add_smaller_sizes(const Catalogue& catalogue, Campaign& campaign) {
   }
   for (const ClusterRequest& request : sizes) {
     const Cluster cluster = read_cluster(request);
-    for (auto& [own, tested] : possible_faults(catalogue, cluster, request.faults.empty())) {
+    for (auto& [own, tested] : possible_faults(catalogue, cluster, request.faults.empty(), has_names)) {
       const auto all = std::ranges::find(campaign.faults, own.fault.name,
                                          [](const PlacedFault& placed) { return placed.fault.name; });
       if (all == campaign.faults.end()) continue;
@@ -177,7 +177,7 @@ Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
   const bool is_shipped = request.faults.empty();
   Campaign campaign{request, cluster, catalogue.times};
   std::vector<std::string> known;
-  for (auto& [placed, tested] : possible_faults(catalogue, cluster, is_shipped)) {
+  for (auto& [placed, tested] : possible_faults(catalogue, cluster, is_shipped, !names.empty())) {
     known.push_back(placed.fault.name);
     const bool is_chosen =
         names.empty() ? tested == Tested::by_default : std::ranges::contains(names, placed.fault.name);
@@ -187,7 +187,7 @@ Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
     if (!std::ranges::contains(known, name))
       throw BadInput("--splits", say(kNoSuchSplit, shown(name)), names_of_faults(name, known));
   if (campaign.faults.empty()) throw BadInput("--faults", say(kNoFaultFits), say(kNoFaultFitsHint));
-  add_smaller_sizes(catalogue, campaign);
+  add_smaller_sizes(catalogue, !names.empty(), campaign);
   return campaign;
 }
 
