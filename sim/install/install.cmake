@@ -71,6 +71,17 @@ configure_package_config_file("${CMAKE_CURRENT_LIST_DIR}/netsplitConfig.cmake.in
 write_basic_package_version_file("${PROJECT_BINARY_DIR}/netsplitVersion.cmake" COMPATIBILITY AnyNewerVersion)
 install(FILES "${PROJECT_BINARY_DIR}/netsplitVersion.cmake" "${CMAKE_CURRENT_LIST_DIR}/netsplitConfigVersion.cmake"
         DESTINATION "${config_dir}" COMPONENT dev)
+# netsplit_renamed_symbols() needs the types of each protocol's main header.
+file(GLOB protocol_folders LIST_DIRECTORIES true RELATIVE "${PROJECT_SOURCE_DIR}/sim/protocols" "${PROJECT_SOURCE_DIR}/sim/protocols/*")
+foreach(protocol IN LISTS protocol_folders)
+  if(EXISTS "${PROJECT_SOURCE_DIR}/sim/protocols/${protocol}/${protocol}.hpp")
+    file(READ "${PROJECT_SOURCE_DIR}/sim/protocols/${protocol}/${protocol}.hpp" text)
+    string(REGEX MATCHALL "\n(struct|class) [A-Za-z0-9_]+ " types "${text}")
+    list(JOIN types "" types)
+    file(WRITE "${PROJECT_BINARY_DIR}/protocol_types/${protocol}.txt" "${types}\n")
+  endif()
+endforeach()
+install(DIRECTORY "${PROJECT_BINARY_DIR}/protocol_types/" DESTINATION "${config_dir}/types" COMPONENT dev)
 set(helpers program.cmake registries.cmake file_libraries.cmake outside_words.cmake outside_words.awk own_build.cmake
     search_path.cmake)
 list(TRANSFORM helpers PREPEND "${PROJECT_SOURCE_DIR}/sim/cmake/")
