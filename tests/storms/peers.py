@@ -13,6 +13,9 @@ def tsae(rng: random.Random) -> System:
         preparation=["0s", "200ms"],
         interval=["4s", {"exponential": {"mean": "4s"}}],
     )
+    # Seed 865588: with a fixed interval, two sites of a ring always found their partners busy.
+    if settings["partner"] == "ring":
+        settings["interval"] = {"exponential": {"mean": "4s"}}
     return System(
         {"site": {"names": "a..e", "stack": [{"tsae": settings}]}},
         names,

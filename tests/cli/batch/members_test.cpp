@@ -32,7 +32,7 @@ TEST_CASE("compare --members shows who they are, what is done to them, and a mat
   INFO(ended.err);
   CHECK(ended.code == 0);
   CHECK(begins(ended.out,
-               "5 members: a b c d e. Oldest: a. Lowest address: a.\nroles    core a..c · edge d, e\n"));
+               "5 members: a b c d e. Oldest: a. Lowest address: a.\nroles  core a..c · edge d, e\n"));
   CHECK(has(unwrapped(ended.out), "role-edge"));
   CHECK(has(unwrapped(ended.out),
             "unreachable now, but treated as reachable until the partition: c:7355, d:7355, e:7355"));

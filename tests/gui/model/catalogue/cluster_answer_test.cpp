@@ -65,7 +65,7 @@ support::Ended command_answer(const Case& one, const std::string& folder) {
 
 TEST_CASE("ten inputs give the same answer in all three front ends", "[slow]") {
   const support::Folder folder;
-  const std::string data = support::source_dir() + "/tests/data/",
+  const std::string data = support::source_dir() + "/docs/examples/",
                     split = support::source_dir() + "/docs/examples/split";
   const std::string ticks = folder.file("release/vm.args", "-kernel net_ticktime 10\n");
   folder.file("release/README.md", "Notes on the release.\n");
