@@ -43,8 +43,7 @@ Key::Student read_student(course::FileReader& reader, const Spot& spot) {
 }
 
 void add_lab(const labs::Lab& lab, Fingerprint& digest) {
-  for (const std::string& check : lab.checks())
-    digest.add(saved_text(check, kLargestFile).value_or(""));
+  for (const std::string& check : lab.checks()) digest.add(saved_text(check, kLargestFile).value_or(""));
   for (const labs::Stage& stage : lab.stages)
     for (const labs::Stage* const part : stage.parts()) {
       const labs::Stage::Storm storm = part->storm.value_or(labs::Stage::Storm{});

@@ -112,7 +112,8 @@ Bounds SeriesStorm::period_of(Stream& stream, Stream& aiming) const {
     if (setting_.has_early_messages() || first > setting_.bounds.earliest || aiming.below(3) == 0)
       period.earliest = rounded_down(std::max(first - setting_.scale, Duration{0}), setting_.grain);
     // The time before measure-from is the scenario's start-up.
-    period.earliest = std::max(period.earliest, std::min(setting_.scenario().measure_from, setting_.bounds.earliest));
+    period.earliest =
+        std::max(period.earliest, std::min(setting_.scenario().measure_from, setting_.bounds.earliest));
     // Faults make a protocol try again, so its messages go on for longer.
     period.latest = std::min(period.latest, last + 4 * kLongestFault * setting_.scale);
   }

@@ -80,11 +80,11 @@ void write_lab(const labs::Lab& lab, const std::vector<labs::Lab>& shipped, Page
                          course::html_of(labs::basics(lab).in(language))));
   out.close(']').key("skeleton").open('[');
   for (const Language language : {Language::english, Language::spanish})
-    out.text(lab.file == labs::shipped_lab(lab.name)
-                 ? programs::shipped_program(fmt::format("labs/{}/{}", lab.name, skeleton), language)
-                 : saved_text(std::filesystem::path(lab.file).replace_filename(skeleton).string(),
-                                      kLargestFile)
-                       .value_or(""));
+    out.text(
+        lab.file == labs::shipped_lab(lab.name)
+            ? programs::shipped_program(fmt::format("labs/{}/{}", lab.name, skeleton), language)
+            : saved_text(std::filesystem::path(lab.file).replace_filename(skeleton).string(), kLargestFile)
+                  .value_or(""));
   out.close(']').key("below").open('[');
   for (const labs::Lab& lower : shipped)
     if (builds_on(lab, lower)) out.text(lower.name);

@@ -106,8 +106,8 @@ std::uint64_t hidden_seed(const std::filesystem::path& folder) {
   const std::string file = (folder / "seed.txt").string();
   std::error_code ignored;
   if (std::filesystem::exists(file, ignored)) {
-    const auto seed = parse_number<std::uint64_t>(
-        course::tidy_spaces(saved_text(file, kLargestSeedFile).value_or("")));
+    const auto seed =
+        parse_number<std::uint64_t>(course::tidy_spaces(saved_text(file, kLargestSeedFile).value_or("")));
     if (!seed) throw BadInput(printable(file), say(kBadSeedFile), say(kBadSeedFileHint));
     return *seed;
   }

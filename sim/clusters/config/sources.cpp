@@ -171,7 +171,8 @@ void put_included_last(std::vector<SourceFile>& files) {
 class SourceLoader {
  public:
   explicit SourceLoader(const SettingsRequest& request) : request_(request) {
-    sources_.options = {[](const std::string& path) { return saved_text(path, kLargestFile); }, request.variables};
+    sources_.options = {[](const std::string& path) { return saved_text(path, kLargestFile); },
+                        request.variables};
   }
 
   Sources load() {

@@ -212,14 +212,28 @@ void check_incident(std::uint64_t seed, Tally& tally) {
     // Its log is silent after the last loss of a member, give or take the error of a clock.
     CHECK(one.last_line.value_or(0) <= last_loss + 2);
   }
-  for (const RunningCluster& cluster : state.clusters)
+  // Seeds 865935 and 866016: no log can show the crash of a cluster's last member that has a log.
+  NodeSet silent = missing;
+  for (const Receipt& receipt : simulation.receipts())
+    if (std::holds_alternative<verbs::Crash>(simulation.step_of(receipt.fault).verb) &&
+        receipt.last_end == kForever)
+      silent = set_union(silent, receipt.nodes);
+  std::size_t witnessed = 0;
+  for (const RunningCluster& cluster : state.clusters) {
+    const auto is_silent = [&](NodeId member) { return contains(silent, in_run(member)); };
+    if (std::ranges::all_of(cluster.members, is_silent) &&
+        std::ranges::none_of(cluster.members,
+                             [&](NodeId member) { return simulation.is_up(in_run(member)); }))
+      continue;
+    ++witnessed;
     for (const auto& singleton : cluster.singletons)
       for (const NodeId host : singleton.second) insert(stated_hosts, in_run(host));
+  }
   const std::vector<NodeSet> clusters = clusters_in(simulation);
   const auto hidden = std::ranges::count_if(
       clusters, [&](const NodeSet& one) { return std::ranges::includes(unknown, one); });
   INFO("unknown: " << hosts_of(unknown));
-  CHECK(state.clusters.size() <= clusters.size());
+  CHECK(witnessed <= clusters.size());
   CHECK(std::ssize(state.clusters) + hidden >= std::ssize(clusters));
   NodeSet hosts = written.singleton_hosts();
   std::erase_if(hosts, [&](NodeId node) { return test::membership_of(simulation, node) == nullptr; });
