@@ -47,6 +47,7 @@ constexpr Text kAboutAt{"open the run at this time: 45s", "abre la ejecución en
 constexpr Text kAboutEvent{"open the run right after event N", "abre la ejecución justo tras el evento N"};
 constexpr Text kAboutSelect{"select this node, and show its state",
                             "selecciona ese nodo y muestra su estado"};
+constexpr Text kAboutForce{"replace a file that netsplit did not write", "sustituye un archivo que no escribió netsplit"};
 constexpr Text kAboutPane{"with --screenshot: draw only this pane",
                           "con --screenshot: dibuja solo ese panel"};
 constexpr Text kAboutSlide{"with --screenshot: scene, diagram, chart, stops or animation",
@@ -169,6 +170,7 @@ Options read_options(const QStringList& arguments) {
   flag("projector", kAboutProjector);
   flag("screenshot", kAboutScreenshot, "FILE");
   flag("html", kAboutHtml, "FILE");
+  flag("force", kAboutForce);
   flag("seed", kAboutSeed, "N");
   flag("set", kAboutSet, "NAME=VALUE");
   flag("variant", kAboutVariant, "NAME");
@@ -224,13 +226,13 @@ Options read_options(const QStringList& arguments) {
       throw BadInput(std::string("--") + of_run, say(kFlagNotForCourse));
   if (!files.isEmpty() && options.course.empty())
     options.scenario = scenario_path(files.front().toStdString());
-  const auto check_output = [&](const std::string& flag, const std::string& path, const FileKind& kind) {
+  const auto check_output = [&](const std::string& flag, const std::string& path, FileKind kind) {
     if (replaces_input(path, options.scenario)) throw BadInput(flag, say(kFlagOverScenario));
-    if (auto other = other_kind_at(path, kind))
-      throw BadInput(flag + " " + printable(path), other->message, other->hint);
+    if (!is_set("force") && !may_replace(path, kind))
+      throw BadInput(flag + " " + printable(path), say(kOtherFile), say(kOtherFileHint));
   };
-  check_output("--screenshot", options.screenshot, {"png svg pdf jpg jpeg bmp webp ppm pbm pgm xbm xpm"});
-  check_output("--html", options.html, {"html htm", "<html"});
+  check_output("--screenshot", options.screenshot, FileKind::picture);
+  check_output("--html", options.html, FileKind::run_page);
   // Without one there is the start page to draw.
   const bool needs_file = !options.html.empty() || (!options.screenshot.empty() && !options.pane.empty());
   if (needs_file && options.scenario.empty() && !options.print) throw BadInput("gui", say(kFlagNoFile));

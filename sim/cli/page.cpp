@@ -3,6 +3,7 @@
 #include "sim/base/say.hpp"
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/exec_program.hpp"
+#include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 
 namespace netsplit::cli {
@@ -70,6 +71,7 @@ Command page_command() {
   command.exit = {"0 written, 2 wrong input, 4 protocol crashed",
                   "0 escrito, 2 entrada incorrecta, 4 falló un protocolo"};
   command.flags = page_flags();
+  command.flags.push_back(kForceFlag);
   command.examples = {
       {"page arena/3-2 -o lesson.html",
        {"one file, which needs no network", "un solo archivo, que no necesita red"}},

@@ -1,13 +1,17 @@
 #include <algorithm>
 
 #include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/output_paths.hpp"
 
 namespace netsplit::cli {
 
 namespace {
 
-/// Gives --program to every command that reads protocols.
-std::vector<Command> with_program_flag(std::vector<Command> all) {
+/// Gives --force to the commands that write files, and --program to those that read protocols.
+std::vector<Command> with_shared_flags(std::vector<Command> all) {
+  constexpr std::string_view kWriters[] = {"run", "check", "why", "verify", "hunt", "validate", "review", "replay", "course", "lab", "grade"};
+  for (Command& command : all)
+    if (std::ranges::contains(kWriters, command.word)) command.flags.push_back(kForceFlag);
   constexpr std::string_view kWithout[] = {"new", "conform", "gui", "completion"};
   for (Command& command : all)
     if (!std::ranges::contains(kWithout, command.word) &&
@@ -19,7 +23,7 @@ std::vector<Command> with_program_flag(std::vector<Command> all) {
 }  // namespace
 
 std::span<const Command> commands() {
-  static const std::vector<Command> all = with_program_flag(
+  static const std::vector<Command> all = with_shared_flags(
       {run_command(),      check_command(),  why_command(),     show_command(),     verify_command(),
        audit_command(),    batch_command(),  compare_command(), hunt_command(),     list_command(),
        describe_command(), schema_command(), new_command(),     validate_command(), decide_command(),

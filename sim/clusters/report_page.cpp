@@ -48,7 +48,7 @@ std::string html_fold(std::string_view title, const std::vector<std::string>& it
 std::string html_report(std::string_view kind, std::string_view title, std::string_view body,
                         Language language) {
   return fmt::format(R"(<!doctype html>
-<html lang="{0}"><head><meta charset="utf-8">{5}
+<html lang="{0}"><head><meta charset="utf-8"><meta name="generator" content="netsplit report">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>{1}: {2}</title>
 <style>
@@ -60,7 +60,7 @@ std::string html_report(std::string_view kind, std::string_view title, std::stri
 </main></body></html>
 )",
                      language == Language::spanish ? "es" : "en", html_text(kind), html_text(title),
-                     report_style(), body, kReportGenerator);
+                     report_style(), body);
 }
 
 Json report_top(const std::vector<VerdictSpan>& spans, const std::vector<std::string>& paragraphs,

@@ -22,8 +22,6 @@ struct ReportField {
   std::string_view key{};
 };
 
-/// Each report has this near its start.
-inline constexpr std::string_view kReportGenerator = R"(<meta name="generator" content="netsplit report">)";
 
 /// The text of sim/clusters/report.css. The build compiles it in.
 std::string_view report_style();

@@ -102,13 +102,20 @@ UserText verdict_words(const Prediction& prediction) {
 }
 
 std::string answer_row(const std::string& who, const std::string& scenario, const Prediction& prediction,
-                       Language language) {
+                       Language language, const UserText& remark = {}) {
   const GivenAnswer& given = prediction.given;
   return csv_line(
       {who, scenario, duration_text(given.at, language), given.question.in(language),
-       given.answer.in(language), verdict_words(prediction).in(language), given.right_answer.in(language),
+       given.answer.in(language), with_remark(verdict_words(prediction), remark).in(language), given.right_answer.in(language),
        given.run ? hex_groups(*given.run) : "", given.question_id, given.option_id},
       language);
+}
+
+/// The oldest tables have no ids.
+bool is_same_question(const SavedAnswer& a, const SavedAnswer& b) {
+  const bool has_ids = !a.given.question_id.empty() && !b.given.question_id.empty();
+  return a.scenario == b.scenario && a.given.run == b.given.run &&
+         (has_ids ? a.given.question_id == b.given.question_id : a.given.question.en == b.given.question.en);
 }
 
 std::string answer_rows(const std::string& who, const Quiz& quiz, const Answers& answers, Language language) {
@@ -148,6 +155,31 @@ std::string answer_table(const std::string& who, const Course& course, const Pro
     for (const GivenAnswer& given : answers)
       table += answer_row(who, id, {given, !id.starts_with(kAssignmentPrefix)}, language);
   return table;
+}
+
+bool is_answer_table(std::string_view text) {
+  return std::ranges::any_of(csv_rows(text), [](const Cells& row) { return column_places(row).has_value(); });
+}
+
+std::string with_earlier_answers(const std::string& table, const std::vector<SavedAnswer>& earlier, Language language) {
+  Problems ignored;
+  std::vector<SavedAnswer> rows = read_answer_text(table, "", ignored);
+  const std::string who = rows.empty() ? "" : rows.front().who;
+  bool has_added = false;
+  for (const SavedAnswer& old : earlier) {
+    if (old.given.answer.empty()) continue;
+    const auto same = std::ranges::find_if(rows, [&](const SavedAnswer& row) { return is_same_question(row, old); });
+    if (same != rows.end() && !same->given.answer.empty()) continue;
+    SavedAnswer& kept = same == rows.end() ? rows.emplace_back() : *same;
+    kept = old;
+    if (!who.empty()) kept.who = who;
+    has_added = true;
+  }
+  if (!has_added) return table;
+  std::string text = answer_head(language);
+  for (const SavedAnswer& row : rows)
+    text += answer_row(row.who, row.scenario, {row.given, row.is_earlier}, language, row.is_late ? say(answer_words::afterwards) : UserText{});
+  return text;
 }
 
 std::vector<SavedAnswer> read_answer_table(const std::string& file, Problems& problems) {

@@ -44,6 +44,10 @@ std::vector<SavedAnswer> read_answer_table(const std::string& file, Problems& pr
 /// The same for a text in UTF-8. No text means that the file is larger than kLargestTable.
 std::vector<SavedAnswer> read_answer_text(const std::optional<std::string>& text, const std::string& file,
                                           Problems& problems);
+/// Whether the text has the row of titles of such a table.
+bool is_answer_table(std::string_view text);
+/// Adds to `table` the answers of `earlier` that it lacks. O(rows²).
+std::string with_earlier_answers(const std::string& table, const std::vector<SavedAnswer>& earlier, Language language);
 /// A lesson's table has about 1 kB. Unit: bytes.
 inline constexpr std::size_t kLargestTable = 4'000'000;
 

@@ -218,6 +218,16 @@ void keep_answer(Progress& progress, const Handout& handout, const Handout::Fiel
   if (!answer.answer.empty()) kept.push_back(std::move(answer));
 }
 
+void take_answers(Progress& progress, const Handout& handout, const std::vector<SavedAnswer>& rows) {
+  for (const Handout::Task& task : handout.tasks)
+    for (const Handout::Field& field : task.fields)
+      for (const SavedAnswer& row : rows) {
+        if (!row.is_exercise() || row.given.question_id != field.id || row.given.answer.empty()) continue;
+        const auto option = field.kind == Handout::Field::Kind::choice ? option_by_words(field, row.given) : std::nullopt;
+        keep_answer(progress, handout, field, option ? option_answer(field, *option) : row.given);
+      }
+}
+
 GivenAnswer option_answer(const Handout::Field& field, std::size_t option) {
   return {.option_id = fmt::to_string(option + 1), .answer = field.options[option]};
 }

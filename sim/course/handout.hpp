@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/course/answer_file.hpp"
 #include "sim/course/mystery.hpp"
 #include "sim/course/progress.hpp"
 
@@ -55,6 +56,8 @@ std::string progress_id(const Handout& handout);
 /// Empty if the field has no answer.
 GivenAnswer answer_to(const Handout::Field& field, const Handout& handout, const Progress& progress);
 void keep_answer(Progress& progress, const Handout& handout, const Handout::Field& field, GivenAnswer answer);
+/// Takes the sheet's answers from the rows of a hand-in. They replace those in the progress.
+void take_answers(Progress& progress, const Handout& handout, const std::vector<SavedAnswer>& rows);
 GivenAnswer option_answer(const Handout::Field& field, std::size_t option);
 /// In seconds with a unit, which no spreadsheet takes for a time of day.
 GivenAnswer time_answer(Duration time);

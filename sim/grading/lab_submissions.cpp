@@ -156,13 +156,13 @@ void add_files(const std::vector<FoundFile>& found, LabSubmission& submission) {
 }
 
 /// The folders at the top of `place` in which none of the files lies.
-std::set<std::string> folders_without_files(const std::string& place, const std::string& output,
+std::set<std::string> folders_without_files(const std::string& place, const std::vector<std::string>& outputs,
                                             const std::vector<FoundFile>& files) {
   std::set<std::string> folders;
   std::error_code none;
   for (const auto& entry : fs::directory_iterator(place, none))
     if (entry.is_directory(none) && !is_tool_folder(entry.path().filename()) &&
-        !is_inside(fs::path(output) / "file", entry.path()))
+        std::ranges::none_of(outputs, [&](const std::string& output) { return is_inside(fs::path(output) / "file", entry.path()); }))
       folders.insert(entry.path().filename());
   for (const FoundFile& file : files) folders.erase(file.parts.front());
   return folders;
@@ -192,11 +192,12 @@ void note_twins(std::vector<LabSubmission>& all) {
 
 }  // namespace
 
-std::vector<LabSubmission> find_lab_submissions(const std::string& place, const std::string& output) {
+std::vector<LabSubmission> find_lab_submissions(const std::string& place, const std::vector<std::string>& outputs) {
   std::vector<FoundFile> files;
-  const bool has_output = is_inside(output, place);
+  std::vector<std::string> inner = outputs;
+  std::erase_if(inner, [&](const std::string& output) { return !is_inside(output, place); });
   course::visit_files(place, {true, is_tool_folder}, [&](const course::StoredFile& stored) {
-    if (has_output && is_inside(stored.path, output)) return;
+    if (std::ranges::any_of(inner, [&](const std::string& output) { return is_inside(stored.path, output); })) return;
     if (FoundFile file = found_file(stored); !file.parts.empty() && !is_system_file(file.parts.back()))
       files.push_back(std::move(file));
   });
@@ -210,7 +211,7 @@ std::vector<LabSubmission> find_lab_submissions(const std::string& place, const 
     const OwnedPath path = owned_path(file.parts);
     files_of(path).push_back({path.parts, std::move(file.text), std::move(file.error)});
   }
-  for (const std::string& folder : folders_without_files(place, output, files))
+  for (const std::string& folder : folders_without_files(place, outputs, files))
     files_of(owned_path({folder, "file"}));
   if (by_place.empty()) throw BadInput(printable(place), say(kNoSubmissions), say(kNoSubmissionsHint));
   if (by_place.size() > kMostStudents) throw BadInput(printable(place), say(kManySubmissions, kMostStudents));

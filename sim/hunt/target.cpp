@@ -40,7 +40,7 @@ constexpr std::string_view kWindow[] = {"from", "until", "by", "within", "after"
 /// Keys that a small scenario does not need: they are for people, or have been applied already.
 constexpr std::string_view kLeftOut[] = {"$schema",  "title",   "about",  "sources",   "params",
                                          "variants", "sample",  "seed",   "bookmarks", "words",
-                                         "headline", "subject", "diagram"};
+                                         "headline", "subject", "diagram", "written-by"};
 
 template <class Words>
 bool is_among(std::string_view word, const Words& words) {

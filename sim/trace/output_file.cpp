@@ -30,6 +30,8 @@ constexpr Text kOutputMakeRoom{"{}; make room, or write it elsewhere",
 
 constexpr std::size_t kBuffer = std::size_t{1} << 16U;  // bytes
 
+constexpr mode_t kOwnerOnly = 0600, kEveryone = 07777;
+
 namespace fs = std::filesystem;
 
 std::string reason(int error) { return std::generic_category().message(error); }
@@ -57,7 +59,7 @@ std::pair<fs::path, int> target_of(fs::path path) {
 
 }  // namespace
 
-OutputFile::OutputFile(std::string path) : path_(std::move(path)) {
+OutputFile::OutputFile(std::string path, Readers readers) : path_(std::move(path)) {
   buffer_.reserve(kBuffer);
   if (path_ == "-") {
     file_ = STDOUT_FILENO;
@@ -70,7 +72,7 @@ OutputFile::OutputFile(std::string path) : path_(std::move(path)) {
     file_ = open(target.c_str(), O_WRONLY | O_CLOEXEC);
   else {
     try {
-      replacement_ = std::make_unique<Replacement>(target);
+      replacement_ = std::make_unique<Replacement>(target, readers == Readers::owner ? kOwnerOnly : kEveryone);
       file_ = replacement_->file();
     } catch (const std::system_error& error) {
       throw OutputError(say(kOutputCannotOpen, path_, reason(error.code().value())));
@@ -132,8 +134,8 @@ bool replaces_input(const std::string& output, const std::string& input) {
   return output != "-" && fs::is_regular_file(output, none) && fs::equivalent(output, read, none);
 }
 
-void write_file(const std::string& path, std::string_view bytes) {
-  OutputFile file(path);
+void write_file(const std::string& path, std::string_view bytes, Readers readers) {
+  OutputFile file(path, readers);
   file.write(bytes);
   file.close();
 }

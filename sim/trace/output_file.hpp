@@ -2,6 +2,7 @@
 // A file that is written while a run goes on. It is there once it is whole: until then the one that it
 // replaces stays as it was, also on a full disk, and however the program ends.
 
+#include <cstdint>
 #include <memory>
 #include <stdexcept>
 #include <string>
@@ -23,11 +24,14 @@ class OutputError : public std::runtime_error {
   UserText message_;
 };
 
+/// Who may read a file: whoever the umask or the replaced file allows, or only its owner.
+enum class Readers : std::uint8_t { usual, owner };
+
 class OutputFile {
  public:
   /// "-" is standard output. Devices, pipes and "/dev/stdout" are written as they are; behind a link it is
   /// the file where it leads. Throws OutputError.
-  explicit OutputFile(std::string path);
+  explicit OutputFile(std::string path, Readers readers = Readers::usual);
   OutputFile(const OutputFile&) = delete;
   OutputFile& operator=(const OutputFile&) = delete;
   /// Gives up what was not closed.
@@ -51,7 +55,7 @@ class OutputFile {
 };
 
 /// Writes all of it, or nothing. Throws OutputError.
-void write_file(const std::string& path, std::string_view bytes);
+void write_file(const std::string& path, std::string_view bytes, Readers readers = Readers::usual);
 
 /// The file that would be written under this name: where its links lead, also if nothing is there yet.
 std::string written_path(const std::string& path);

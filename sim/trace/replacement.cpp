@@ -34,12 +34,12 @@ std::pair<int, fs::path> with_free_name(const fs::path& folder, Make make) {
 }
 
 /// A file without a name, or else with one.
-std::pair<int, fs::path> begin_in(const fs::path& folder) {
-  constexpr mode_t kUsual = 0666;
-  const int file = platform::open_unnamed(folder, kUsual);
+std::pair<int, fs::path> begin_in(const fs::path& folder, mode_t allowed) {
+  const mode_t mode = 0666 & allowed;
+  const int file = platform::open_unnamed(folder, mode);
   if (file >= 0) return {file, {}};
   return with_free_name(
-      folder, [](const char* name) { return open(name, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, kUsual); });
+      folder, [&](const char* name) { return open(name, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, mode); });
 }
 
 void write_all(int file, const char* bytes, std::size_t count) {
@@ -54,15 +54,15 @@ void write_all(int file, const char* bytes, std::size_t count) {
 
 }  // namespace
 
-Replacement::Replacement(fs::path target) : target_(std::move(target)) {
+Replacement::Replacement(fs::path target, mode_t allowed) : target_(std::move(target)), allowed_(allowed) {
   has_old_ = stat(target_.c_str(), &old_) == 0;
   if (has_old_ && access(target_.c_str(), W_OK) != 0) fail();
   const fs::path folder = target_.parent_path();
-  std::tie(file_, name_) = begin_in(folder.empty() ? "." : folder);
+  std::tie(file_, name_) = begin_in(folder.empty() ? "." : folder, allowed);
   if (file_ >= 0) return;
   const int error = errno;
   // A file that may be written, in a folder where none may be made.
-  if (has_old_) std::tie(file_, name_) = begin_in(fs::temp_directory_path());
+  if (has_old_) std::tie(file_, name_) = begin_in(fs::temp_directory_path(), allowed);
   if (file_ < 0) fail(error);
   is_beside_ = false;
 }
@@ -85,7 +85,7 @@ bool Replacement::is_like_old() const {
   if (fstat(file_, &mine) != 0) return false;
   const bool is_owned = mine.st_uid == old_.st_uid && mine.st_gid == old_.st_gid;
   return (is_owned || fchown(file_, old_.st_uid, old_.st_gid) == 0) &&
-         fchmod(file_, old_.st_mode & 07777) == 0;
+         fchmod(file_, old_.st_mode & allowed_) == 0;
 }
 
 /// False where that cannot be done: a file that is mounted by itself cannot be renamed.
@@ -105,9 +105,10 @@ bool Replacement::move() {
 void Replacement::copy() const {
   struct stat mine = {};
   if (fstat(file_, &mine) != 0) fail();
-  const int into = open(target_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666);
+  const int into = open(target_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666 & allowed_);
   if (into < 0) fail();
   try {
+    if (has_old_ && (old_.st_mode & 07777 & ~allowed_) != 0 && fchmod(into, old_.st_mode & allowed_) != 0) fail();
     const int error = mine.st_size > 0 ? platform::reserve_space(into, mine.st_size) : 0;
     if (error != 0 && error != EOPNOTSUPP && error != EINVAL) {
       if (ftruncate(into, has_old_ ? old_.st_size : 0) != 0) fail();

@@ -11,7 +11,8 @@ namespace netsplit {
 class Replacement {
  public:
   /// Begins a file for that path. Throws std::system_error: there is no such folder, or no permission.
-  explicit Replacement(std::filesystem::path target);
+  /// The file gets no permission outside `allowed`.
+  Replacement(std::filesystem::path target, mode_t allowed);
   Replacement(const Replacement&) = delete;
   Replacement& operator=(const Replacement&) = delete;
   /// Gives up what did not take its place.
@@ -35,6 +36,7 @@ class Replacement {
   /// Of the unfinished file, while it has one.
   std::filesystem::path name_;
   struct stat old_ = {};
+  mode_t allowed_;
   bool has_old_ = false, is_beside_ = true;
   int file_ = -1;
 };

@@ -322,7 +322,9 @@ int write_app(const Arguments& arguments, const Terminal& terminal) {
     if (!editor) complain(terminal, kNoEditor.in(terminal.language));
     files.merge(gui::lab_files(course, editor, terminal.language));
   }
-  own_start_page(folder, gui::kAppScriptFile);
+  const bool is_app = !own_start_page(folder, gui::kAppScriptFile).empty();
+  for (const auto& [name, text] : files)
+    if (name.ends_with(".html")) check_replaceable(arguments, "--output", (folder / name).string(), is_app);
   own_start_page(folder / "course", gui::kSyllabusScriptFile);
   make_folder(folder);
   if (const int code = write_lessons(course, folder / "course", fmt::format("../{}", gui::kEngineFile),
@@ -382,7 +384,7 @@ int write_pages(const Arguments& arguments, const Terminal& terminal) {
   const bool is_folder = files.size() > 1 || out.back() == '/' || fs::is_directory(out, none);
   if (!is_folder) {
     check_not_input("--output", out, files.front());
-    check_output_path("--output", out, kPageFile);
+    check_output_path(arguments, "--output", out, FileKind::run_page);
   }
   const std::string script = engine_for(arguments, terminal);
   if (is_folder) return write_folder(files, out, writer, script, terminal);

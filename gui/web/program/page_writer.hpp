@@ -9,6 +9,7 @@
 #include "sim/base/characters.hpp"
 #include "sim/base/say.hpp"
 #include "sim/cli/shell/command.hpp"
+#include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/clusters/advice/study_plan.hpp"
 #include "sim/run/replay_line.hpp"
@@ -31,7 +32,7 @@ inline std::string portable_name(const std::string& file) {
 class Writer {
  public:
   Writer(const Arguments& arguments, const Terminal& terminal)
-      : terminal_(terminal), overrides_(overrides_of(arguments)), limits_(limits_of(arguments)) {
+      : arguments_(arguments), terminal_(terminal), overrides_(overrides_of(arguments)), limits_(limits_of(arguments)) {
     if (const auto at = arguments.value("--at")) at_ = gui::read_at(*at);
   }
 
@@ -56,6 +57,7 @@ class Writer {
 
   void write(const Scenario& scenario, const std::string& page, const std::string& script,
              const std::string& address, const std::string& course_data = {}) const {
+    check_output_path(arguments_, "--output", page, FileKind::run_page);
     const auto& [draft, blueprint] = scenario;
     const std::string& file = draft.path();
     gui::RunPageOptions options;
@@ -73,6 +75,7 @@ class Writer {
   }
 
  private:
+  const Arguments& arguments_;
   const Terminal& terminal_;
   Overrides overrides_;
   RunLimits limits_;

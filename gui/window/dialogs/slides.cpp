@@ -34,10 +34,15 @@ constexpr Text kNoSlideStops{"The scenario has no stops. Add them under \"bookma
 
 QString ending_of(const QString& path) { return QFileInfo(path).suffix().toLower(); }
 
+/// is_own_file() looks for this name.
+QString picture_author() { return QStringLiteral("netsplit"); }
+
 PictureFile image_file(const QImage& image, const QString& ending) {
   PictureFile file;
   QBuffer buffer(&file.bytes);
-  if (QImageWriter writer(&buffer, ending.toLatin1()); !writer.write(image))
+  QImageWriter writer(&buffer, ending.toLatin1());
+  writer.setText(QStringLiteral("Software"), picture_author());
+  if (!writer.write(image))
     file.trouble = both(writer.errorString().toStdString());
   return file;
 }
@@ -59,6 +64,7 @@ PictureFile painted_file(const QString& ending, QSize size, int pages,
   QBuffer buffer;
   buffer.open(QIODevice::WriteOnly);
   QPdfWriter pdf(&buffer);
+  pdf.setCreator(picture_author());
   pdf.setResolution(kDotsPerInch);
   pdf.setPageSize(QPageSize(QSizeF(size) / kDotsPerInch, QPageSize::Inch, {}, QPageSize::ExactMatch));
   pdf.setPageMargins({});
@@ -241,6 +247,7 @@ PictureFile picture_of(QWidget& widget, const QString& path) {
   QBuffer buffer;
   QSvgGenerator svg;
   svg.setOutputDevice(&buffer);
+  svg.setDescription(picture_author());
   svg.setSize(widget.size());
   svg.setViewBox(widget.rect());
   widget.render(&svg);

@@ -241,7 +241,7 @@ std::vector<Flag> plan_flags() {
        "FILE",
        {"write the results to this SQLite file. If it exists, the batch continues",
         "escribe los resultados en este archivo SQLite. Si existe, el lote continúa"}},
-      {"--force", "", "", {"replace the results file", "reemplaza el archivo de resultados"}},
+      {"--force", "", "", {"begin the results file again, and replace files that netsplit did not write", "empieza de nuevo el archivo de resultados y sustituye archivos que no escribió netsplit"}},
       {"--renew",
        "",
        "",
@@ -307,7 +307,7 @@ batch::Prepared prepared_of(const Arguments& arguments, const Registry& registry
     plan.measures.insert(plan.measures.end(), measures.begin(), measures.end());
   }
   if (const auto output = arguments.value("--output"))
-    collect(problems, [&] { check_output_path("--output", *output, kResultsFile); });
+    collect(problems, [&] { check_output_path(arguments, "--output", *output, FileKind::results); });
   if (!problems.has_errors()) revise_study(arguments, plan);
   collect(problems, [&] { jobs_of(arguments); });
   if (arguments.has("--part")) collect(problems, [&] { part_of(arguments); });

@@ -59,7 +59,7 @@ int merge_parts(const Arguments& arguments, const Terminal& terminal) {
   if (parts.empty() || !output)
     throw BadInput("batch merge", say(sentence::argument_missing),
                    say(sentence::argument_usage, say(kMergeUsage)));
-  check_output_path("--output", *output, kResultsFile);
+  check_output_path(arguments, "--output", *output, FileKind::results);
   const Interrupts interrupts;
   ProgressBar bar(terminal, arguments.has("--quiet"));
   batch::MergeOptions options;

@@ -8,6 +8,7 @@
 #include "sim/base/comma_list.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
+#include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/figure.hpp"
@@ -28,10 +29,6 @@
 namespace netsplit::cli {
 namespace {
 
-constexpr Text kCompareOtherFile{"this folder has a {} that does not belong to a comparison",
-                                 "esta carpeta tiene un {} que no pertenece a una comparación"};
-constexpr Text kCompareOtherFileHint{"choose another folder, or move the file",
-                                     "elija otra carpeta, o mueva el archivo"};
 constexpr const char* kOutNames[] = {"table.csv",  "table.md",    "table.tex",
                                      "figure.svg", "report.html", "plan.json"};
 constexpr Text kCompareOwnPlan{"plan.json there is the plan itself, and {0} would change it",
@@ -160,20 +157,6 @@ batch::Prepared prepare(const Arguments& arguments, const Registry& registry, co
   throw BadInput(std::move(problems));
 }
 
-/// Throws BadInput if --out would replace a file of the user's. A comparison's folder contains a plan.
-void check_is_comparison(const std::string& folder) {
-  std::error_code none;
-  const auto has = [&](const char* name) {
-    return std::filesystem::is_regular_file(folder + "/" + name, none);
-  };
-  const bool has_plan = has("plan.json");
-  if (has_plan && !other_kind_at(folder + "/plan.json", kPlanFile)) return;
-  for (const char* name : kOutNames)
-    if (has(name))
-      throw BadInput("--out " + printable(folder), say(kCompareOtherFile, has_plan ? "plan.json" : name),
-                     say(kCompareOtherFileHint));
-}
-
 /// Returns whether the input plan is the file that --out would write. That file then stays unchanged. Throws
 /// BadInput if --out would replace another input, or if the batch differs from that plan.
 bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, const std::string& folder) {
@@ -187,9 +170,11 @@ bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, con
     if (const auto input = arguments.value(flag))
       for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
         check_not_input("--out", scenario.path, *input, Input::other);
-  check_is_comparison(folder);
   const auto plan = arguments.value("--plan");
-  if (!plan || !replaces_input(folder + "/plan.json", *plan)) return false;
+  const bool is_input = plan && replaces_input(folder + "/plan.json", *plan), is_own = is_comparison_folder(folder);
+  for (const std::string_view name : kOutNames)
+    if (name != "plan.json" || !is_input) check_replaceable(arguments, "--out", fmt::format("{}/{}", folder, name), is_own);
+  if (!is_input) return false;
   for (const std::string_view flag :
        {"--over", "--strategies", "--seeds", "--set", "--variant", "--max-events"})
     if (arguments.has(flag)) throw BadInput("--out " + printable(folder), say(kCompareOwnPlan, flag));
@@ -325,7 +310,13 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
   const ComparisonGoal goal = goal_of(arguments, prepared);
   const bool has_plan = out && keeps_plan(arguments, prepared, *out);
   if (out) check_folder(*out);
-  if (out && members) write_scenarios(prepared.plan, folder);
+  if (out && members) {
+    const bool is_own = is_comparison_folder(*out);
+    // An interrupted comparison leaves its scenarios, but no report.
+    for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
+      check_replaceable(arguments, "--out", scenario.path, is_own || read_file(scenario.path).value_or("") == scenario.text);
+    write_scenarios(prepared.plan, folder);
+  }
   const std::string head = members ? preface(*members, terminal.language) : "";
   const bool is_json = arguments.has("--json");
   if (!is_json && (prepared.plan.study.is_null() || arguments.has("--details"))) print(terminal, head);

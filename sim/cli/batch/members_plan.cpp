@@ -168,8 +168,6 @@ void write_scenarios(const batch::Plan& plan, const std::string& folder) {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   if (error) throw BadInput(printable(folder), say(sentence::file_not_writable, error.message()));
-  for (const batch::PlannedScenario& scenario : plan.scenarios)
-    check_output_kind("--out", scenario.path, kScenarioFile);
   for (const batch::PlannedScenario& scenario : plan.scenarios) write_file(scenario.path, scenario.text);
 }
 

@@ -1,11 +1,10 @@
 #include "sim/cli/batch/out_folder.hpp"
 
 #include <filesystem>
-#include <fstream>
 
 #include "sim/base/say.hpp"
+#include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/clusters/report_page.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -13,8 +12,6 @@ namespace netsplit::cli {
 namespace {
 
 constexpr Text kOutIsFile{"it is a file", "es un archivo"};
-constexpr Text kOtherReport{"this folder has another report.html. Choose another folder, or move the file",
-                            "esta carpeta tiene otro report.html. Elija otra carpeta, o mueva el archivo"};
 
 }  // namespace
 
@@ -36,16 +33,15 @@ void check_folder(const std::string& folder) {
   for (const fs::path& path : made) fs::remove(path, none);
 }
 
-void check_report_folder(const std::string& folder) {
+void check_report_folder(const Arguments& arguments, const std::string& folder) {
   check_folder(folder);
-  std::error_code none;
-  if (!std::filesystem::exists(folder + "/report.html", none)) return;
-  std::string start(200, ' ');
-  if (std::filesystem::is_regular_file(folder + "/report.html", none))
-    std::ifstream(folder + "/report.html").read(start.data(), std::ssize(start));
-  // A report beside a plan belongs to a comparison.
-  if (!start.contains(clusters::kReportGenerator) || std::filesystem::exists(folder + "/plan.json", none))
-    throw BadInput("--out " + printable(folder), say(kOtherReport));
+  const std::string report = folder + "/report.html";
+  if (std::error_code none; std::filesystem::exists(report, none)) check_writable("--out", report);
+  check_replaceable(arguments, "--out", report, is_own_file(report, FileKind::report) && !is_comparison_folder(folder));
+}
+
+bool is_comparison_folder(const std::string& folder) {
+  return is_own_file(folder + "/report.html", FileKind::comparison) && !is_free_path(folder + "/plan.json");
 }
 
 void write_report(const std::string& folder, const std::string& html) {

@@ -357,7 +357,7 @@ int check(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.has("--answers") && arguments.has("--static"))
     throw BadInput("--answers", say(kCheckAnswersStatic));
   const auto junit = arguments.value("--junit");
-  if (junit) check_output_path("--junit", *junit, {"xml", "<testsuite"});
+  if (junit) check_output_path(arguments, "--junit", *junit, FileKind::junit);
   Problems notes;
   const std::vector<std::string> files = scenario_files(arguments.words(), notes);
   if (!notes.empty()) complain(terminal, notes);

@@ -27,6 +27,7 @@
 #include "sim/hunt/storm.hpp"
 #include "sim/hunt/vary.hpp"
 #include "sim/scenario/shipped.hpp"
+#include "sim/trace/file_kind.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/text_page.hpp"
 
@@ -62,7 +63,7 @@ class Hunt {
     const hunt::Finding finding = make_finding(quarry_, shrunk, registry_, order_.limits);
     const int signal = Interrupts::signal();
     bar_.clear();
-    write_file(order_.output, finding.text);
+    write_file(order_.output, stamped_scenario(finding.text));
     if (!order_.diagram.empty()) {
       Explainer explainer(finding.blueprint);
       explainer.play();
@@ -302,7 +303,7 @@ class Hunt {
     Json tree = drawn->tree;
     hunt::drop(tree, "seed");
     tree.add("seed", drawn->seed);
-    write_file(order_.output, to_pretty_json(tree) + "\n");
+    write_file(order_.output, stamped_scenario(to_pretty_json(tree) + "\n"));
     return fmt::format("{} run {}", terminal_.program, shell_word(order_.output));
   }
 

@@ -46,10 +46,10 @@ void check_output(const Arguments& arguments, HuntOrder& order) {
   const auto asked = arguments.value("--output");
   order.output = asked ? *asked : usual_output(order.input);
   std::error_code none;
-  if (!asked && fs::exists(order.output, none))
+  if (!asked && !arguments.has(kForceFlag.name) && fs::exists(order.output, none))
     throw BadInput(printable(order.output), say(sentence::file_exists), say(sentence::hunt_output_hint));
   check_not_input("--output", order.output, order.input);
-  check_output_path("--output", order.output, kScenarioFile);
+  check_output_path(arguments, "--output", order.output, FileKind::scenario);
   check_output_paths(order.input, arguments);
   order.diagram = arguments.value("--diagram").value_or("");
   constexpr Text kSameOutput{"--output has the same target", "--output tiene el mismo destino"};

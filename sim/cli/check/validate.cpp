@@ -103,7 +103,7 @@ std::string page_with(const std::string& table, const std::string& path) {
 
 int validate_entries(const Arguments& arguments, const Terminal& terminal) {
   const auto markdown = arguments.value("--markdown");
-  if (markdown) check_output_path("--markdown", *markdown, {"md markdown", kTableBegins});
+  if (markdown) check_output_path(arguments, "--markdown", *markdown, FileKind::validation);
   if (markdown && !arguments.words().empty())
     check_not_input("--markdown", *markdown, arguments.words()[0], Input::other);
   const std::vector<validation::Paper> papers = read_entries(arguments);

@@ -180,7 +180,7 @@ int verify(const Arguments& arguments, const Terminal& terminal) {
     if (const auto given = arguments.value("--seeds")) seeds = whole_number("--seeds", *given, kMost);
     if (seeds == 0) throw BadInput("--seeds", say(sentence::nothing_to_check));
     if (!writes) return replay_golden(*table, seeds, terminal);
-    check_output_path("--golden", *table, {"tsv"});
+    check_output_path(arguments, "--golden", *table, FileKind::golden);
     return write_golden(*table, seeds, terminal);
   }
   if (arguments.words().empty()) throw BadInput("verify", say(kVerifyWhat));

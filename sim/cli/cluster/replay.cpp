@@ -56,10 +56,10 @@ inquiry::Means showing_progress(ProgressBar& bar, const Terminal& terminal, std:
 int replay_logs(const Arguments& arguments, const Terminal& terminal) {
   const Language language = terminal.language;
   const auto output = arguments.value("--output");
-  if (output) check_output_path("--output", *output, kScenarioFile);
+  if (output) check_output_path(arguments, "--output", *output, FileKind::scenario);
   const std::uint64_t pick = whole_number("--pick", arguments.value("--pick").value_or("1"));
   const auto out = arguments.value("--out");
-  if (out) check_report_folder(*out);
+  if (out) check_report_folder(arguments, *out);
   const inquiry::Request request = replay_request(arguments);
   const inquiry::Input input =
       inquiry::read_input(inquiry::Job::replay, arguments.words(), settings_request(arguments));
@@ -77,7 +77,7 @@ int replay_logs(const Arguments& arguments, const Terminal& terminal) {
   if (output && !all.empty()) {
     for (const auto* files : {&found.sources, &input.logs.settings})
       for (const std::string& file : *files) check_not_input("--output", *output, file, Input::other);
-    write_file(*output, to_pretty_json(all[pick - 1].scenario) + "\n");
+    write_file(*output, stamped_scenario(to_pretty_json(all[pick - 1].scenario) + "\n"));
   }
   const bool is_json = arguments.has("--json");
   std::string text = replay_text(found, arguments.has("--details"), language, terminal.colour && !is_json);

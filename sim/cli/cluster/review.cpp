@@ -64,7 +64,7 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
   if (lacks_size(input, request) || (arguments.has("--nodes") && arguments.has("--members")))
     throw BadInput("review", say(kReviewNeedsSize), say(kReviewNeedsSizeHint));
   const auto out = arguments.value("--out");
-  if (out) check_report_folder(*out);
+  if (out) check_report_folder(arguments, *out);
   const Registry registry = registry_with(terminal.programs);
   ProgressBar bar(terminal, arguments.has("--quiet"));
   // Null unless a first result is still to be shown.

@@ -171,7 +171,7 @@ int act_on_assign(const Arguments& arguments, const Terminal& terminal) {
   for (std::size_t i = 0; i < sheets.size(); ++i)
     write_file((folder / "sheets" / sheet_file(key, first + i)).string(), sheets[i]);
   const std::string key_file = (folder / "key.json").string();
-  write_file(key_file, grading::key_text(key));
+  write_file(key_file, grading::key_text(key), Readers::owner);
 
   const Dialogue dialogue(terminal);
   print_class(key, listed, dialogue);

@@ -10,6 +10,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
 #include "sim/base/suggest.hpp"
+#include "sim/cli/course/answers_output.hpp"
 #include "sim/cli/course/course_parts.hpp"
 #include "sim/cli/course/predict.hpp"
 #include "sim/cli/run/run_files.hpp"
@@ -20,12 +21,15 @@
 #include "sim/course/progress_file.hpp"
 #include "sim/course/words.hpp"
 #include "sim/scenario/shipped.hpp"
+#include "sim/trace/file_kind.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::cli {
 namespace {
 
+constexpr Text kAnswersOfOtherSheet{"this file has the answers to another sheet", "este archivo tiene las respuestas de otra tarea"};
+constexpr Text kAnswersOfOtherSheetHint{"name another file with --answers", "indique otro archivo con --answers"};
 constexpr Text kCourseUnknown{"there is no course {}", "no existe el curso {}"};
 constexpr Text kCourseOrLessonUnknown{"there is no course or lesson {}",
                                       "no existe ningún curso ni lección {}"};
@@ -175,7 +179,8 @@ class Student {
       throw BadInput("--answers", say(kCourseNoAnswers), say(kCourseNoAnswersHint));
     const std::string file = arguments.value("--answers").value_or(""),
                       who = arguments.value("--name").value_or("");
-    write_file(file, course::answer_table(who, course_, saved, dialogue_.terminal().language));
+    const Language language = dialogue_.terminal().language;
+    write_file(file, course::with_earlier_answers(course::answer_table(who, course_, saved, language), earlier_answers(arguments, file, who), language));
     dialogue_.write(say(course::words::answers_saved, file));
   }
 
@@ -183,13 +188,24 @@ class Student {
     const course::Handout handout = course::read_handout(sheet, course_);
     const std::string file =
         arguments.value("--answers").value_or(std::filesystem::path(sheet).stem().string() + ".csv");
+    check_answers_output(arguments, file);
+    const std::vector<course::SavedAnswer> earlier = earlier_answers(arguments, file, handout.student);
+    for (const course::SavedAnswer& row : earlier)
+      if (row.is_exercise() && row.given.run != handout.code && !row.given.answer.empty())
+        throw BadInput(printable(file), say(kAnswersOfOtherSheet), say(kAnswersOfOtherSheetHint));
+    // The file may come from another computer. It is never behind the progress, because each answer is saved.
+    if (!earlier.empty()) file_.update([&](course::Progress& now) { course::take_answers(now, handout, earlier); });
+    const Language language = dialogue_.terminal().language;
+    const auto save = [&] {
+      write_file(file, course::with_earlier_answers(course::hand_in_table(handout, course_, progress(), language), earlier, language));
+    };
     try {
-      do_assignment(handout, course_, file_, dialogue_);
+      do_assignment(handout, course_, file_, dialogue_, [&] { if (!is_free_path(file)) save(); });
     } catch (const EndOfInput&) {
       dialogue_.write(say(kSheetUnfinished), Ink::yellow);
     }
     dialogue_.paragraph(course::unfinished_lessons(handout, course_, progress()), Ink::yellow);
-    write_file(file, course::hand_in_table(handout, course_, progress(), dialogue_.terminal().language));
+    save();
     dialogue_.paragraph(say(course::words::answers_saved, file));
   }
 

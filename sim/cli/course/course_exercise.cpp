@@ -149,7 +149,7 @@ std::optional<course::GivenAnswer> ask_field(const course::Handout::Field& field
 }  // namespace
 
 void do_assignment(const course::Handout& handout, const course::Course& course, course::ProgressFile& file,
-                   const Dialogue& dialogue) {
+                   const Dialogue& dialogue, const std::function<void()>& on_answer) {
   dialogue.write(both(handout.name + ": " + handout.student), Ink::bold);
   for (const course::Handout::Task& task : handout.tasks) {
     dialogue.paragraph(task.title, Ink::bold);
@@ -167,8 +167,10 @@ void do_assignment(const course::Handout& handout, const course::Course& course,
         dialogue.write(field.kind == course::Handout::Field::Kind::program ? course::program_note(kept)
                                                                            : say(kSheetKept, kept.answer),
                        Ink::dim);
-      if (const auto answer = ask_field(field, task.clues.length, dialogue))
+      if (const auto answer = ask_field(field, task.clues.length, dialogue)) {
         file.update([&](course::Progress& now) { course::keep_answer(now, handout, field, *answer); });
+        on_answer();
+      }
     }
     if (const auto run = course::run_of(task, handout, course, file.progress())) {
       dialogue.write(say(kExerciseReport), Ink::dim);

@@ -1,6 +1,7 @@
 #pragma once
 // The parts of the command `course` that have a file of their own.
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -21,9 +22,9 @@ bool has_long_command(const course::Run& run);
 /// Asks until the student has solved a puzzle, or has given one diagnosis of a mystery. Throws EndOfInput.
 void do_exercise(const course::Exercise& exercise, const Dialogue& dialogue);
 
-/// Asks for each field of the sheet, and keeps the answers in the progress. Throws EndOfInput.
+/// Asks for each field of the sheet, and keeps the answers in the progress. Calls `on_answer` after each one. Throws EndOfInput.
 void do_assignment(const course::Handout& handout, const course::Course& course, course::ProgressFile& file,
-                   const Dialogue& dialogue);
+                   const Dialogue& dialogue, const std::function<void()>& on_answer);
 
 /// Reads the course that a word names, and gives it the programs of --program. Throws BadInput.
 course::Course course_called(const std::string& word, const Terminal& terminal);

@@ -9,6 +9,7 @@
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/course/course_parts.hpp"
 #include "sim/cli/course/grade_parts.hpp"
+#include "sim/cli/course/marks_folder.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/words/words.hpp"
 
@@ -100,6 +101,7 @@ int grade_sheets(const Arguments& arguments, const Terminal& terminal) {
   const grading::Key key = grading::read_key(key_file.string());
   const course::Course course = course_of_key(key, key_file, terminal);
   std::optional<grading::Worksheet> worksheet = worksheet_of(arguments, output);
+  check_marks_folder(arguments, output, key.name);
   const grading::Submissions submissions = grading::find_submissions(answers, key);
   if (std::ranges::all_of(submissions.of_students, [](const grading::Submission& one) {
         return one.file.empty() && one.predictions.empty();

@@ -14,6 +14,7 @@
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/course/grade_parts.hpp"
 #include "sim/cli/course/lab_parts.hpp"
+#include "sim/cli/course/marks_folder.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/grading/lab_marks.hpp"
 #include "sim/run/version.hpp"
@@ -39,15 +40,6 @@ constexpr Text kNoProgramOf{"{} is in the worksheet, but has no program here",
                             "{} figura en la hoja de calificaciones, pero no ha entregado ningún programa"};
 constexpr Text kMarksAmongPrograms{"the marks cannot go into the folder of the programs itself",
                                    "las calificaciones no pueden ir a la propia carpeta de los programas"};
-
-/// "week-3" and "week-3.zip" give "week-3-marks".
-std::filesystem::path default_marks_folder(const std::string& place) {
-  std::filesystem::path path = std::filesystem::path(place).lexically_normal();
-  if (!path.has_filename()) path = path.parent_path();
-  if (path.filename() == "." || path.filename() == "..") return path / "marks";
-  if (!std::filesystem::is_directory(path)) path.replace_extension();
-  return path += "-marks";
-}
 
 std::vector<grading::Person> owners_of(const std::vector<grading::LabSubmission>& submissions) {
   std::vector<grading::Person> people(submissions.size());
@@ -115,9 +107,7 @@ std::uint64_t hidden_seed(const std::filesystem::path& folder) {
   if (getentropy(&seed, sizeof seed) != 0) throw BadInput(printable(file), say(kNoSeedEntropy));
   seed >>= 1U;
   std::filesystem::create_directories(folder, ignored);
-  write_file(file, fmt::format("{}\n", seed));
-  std::filesystem::permissions(file, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write,
-                               ignored);
+  write_file(file, fmt::format("{}\n", seed), Readers::owner);
   write_file((folder / kSeedVersionFile).string(), fmt::format("{}\n", version()));
   return seed;
 }
@@ -132,12 +122,14 @@ int grade_lab(const Arguments& arguments, const Terminal& terminal) {
   const std::string &place = arguments.words()[0], word = arguments.value("--lab").value();
   const labs::Lab lab = lab_called(word);
   const std::filesystem::path output =
-      arguments.value("--output").value_or(default_marks_folder(place).string());
+      arguments.value("--output").value_or(usual_marks_folder(place, lab.name).string());
   if (std::error_code none; std::filesystem::equivalent(place, output, none))
     throw BadInput("--output", say(kMarksAmongPrograms));
   std::optional<grading::Worksheet> worksheet = worksheet_of(arguments, output);
-  const std::vector<grading::LabSubmission> submissions =
-      grading::find_lab_submissions(place, output.string());
+  check_marks_folder(arguments, output, lab.name);
+  std::vector<std::string> left_out = marks_folders_in(place);
+  left_out.push_back(output.string());
+  const std::vector<grading::LabSubmission> submissions = grading::find_lab_submissions(place, left_out);
   const std::vector<grading::Person> people = owners_of(submissions);
   const auto only = chosen_student(arguments, people);
   grading::ProgramRules rules = program_rules(arguments, output, terminal.language);
@@ -151,7 +143,9 @@ int grade_lab(const Arguments& arguments, const Terminal& terminal) {
                              bar.show_line(format(terminal.language, kMarkedSoFar, done, all,
                                                   duration_text(spent, terminal.language)));
                            }};
-  grading::Marks all = grading::mark_lab(lab, submissions, hidden_seed(output), rules, crew, only);
+  const std::uint64_t seed = hidden_seed(output);
+  name_lab_of_folder(output, lab.name);
+  grading::Marks all = grading::mark_lab(lab, submissions, seed, rules, crew, only);
   bar.clear();
   if (const UserText remark = remark_on_seed(output); !remark.empty()) all.remarks.push_back(remark);
   const std::vector<std::string> names = feedback_names(people);

@@ -68,7 +68,7 @@ std::vector<std::string> write_marks(const grading::Marks& all,
   std::filesystem::create_directories(folder, ignored);
   std::vector<std::string> paths;
   const auto write = [&](const char* name, const std::string& text) {
-    write_file(paths.emplace_back((folder / name).string()), text);
+    write_file(paths.emplace_back((folder / name).string()), text, Readers::owner);
   };
   write("marks.html", grading::marks_page(all, language, worksheet.has_value()));
   write("marks.csv", grading::marks_csv(all, language));
@@ -132,7 +132,7 @@ void write_feedback(const grading::Mark& mark, const std::filesystem::path& stem
   if (mark.feedback.is_null()) return;
   std::filesystem::create_directories(stem.parent_path(), ignored);
   for (const JsonMember& file : mark.feedback.members())
-    write_file(stem.string() + file.key, file.value.text());
+    write_file(stem.string() + file.key, file.value.text(), Readers::owner);
 }
 
 void report_marks(grading::Marks& all, const std::optional<grading::Worksheet>& worksheet,

@@ -175,7 +175,7 @@ labs::Attempt attempt_with_progress(const labs::Lab& lab, const Arguments& argum
 int run_stages(const labs::Lab& lab, const Arguments& arguments, const Dialogue& dialogue) {
   const Language language = dialogue.terminal().language;
   const auto junit = arguments.value("--junit");
-  if (junit) check_output_path("--junit", *junit, {"xml", "<testsuite"});
+  if (junit) check_output_path(arguments, "--junit", *junit, FileKind::junit);
   labs::Attempt attempt;
   try {
     attempt = attempt_with_progress(lab, arguments, dialogue);

@@ -6,8 +6,8 @@
 
 #include "sim/base/name_marks.hpp"
 #include "sim/base/say.hpp"
+#include "sim/cli/course/answers_output.hpp"
 #include "sim/cli/course/dialogue.hpp"
-#include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/course/answer_file.hpp"
 #include "sim/course/display_names.hpp"
@@ -201,15 +201,14 @@ void print_predictions(const std::vector<course::Prediction>& predictions, const
 void check_answer_flags(const Arguments& arguments) {
   const auto file = arguments.value("--answers");
   if (!file && arguments.has("--name")) throw BadInput("--name", say(kPredictNameAlone));
-  if (file) check_output_path("--answers", *file, {"csv"});
+  if (file) check_answers_output(arguments, *file);
 }
 
 void check_answer_file(std::span<const course::Quiz> quizzes, const Arguments& arguments) {
   check_answer_flags(arguments);
   const auto file = arguments.value("--answers");
   if (!file) return;
-  Problems ignored;
-  for (const course::SavedAnswer& row : course::read_answer_table(*file, ignored))
+  for (const course::SavedAnswer& row : earlier_answers(arguments, *file, arguments.value("--name").value_or("")))
     if (row.given.run && !std::ranges::contains(quizzes, *row.given.run, &course::Quiz::fingerprint))
       throw BadInput("--answers " + printable(*file), say(kPredictOtherAnswers, shown(row.scenario)),
                      say(kPredictOtherAnswersHint));
@@ -245,9 +244,8 @@ void conclude_predictions(const course::Quiz& quiz, const course::Answers& answe
   if (!file) return;
   const std::string who = arguments.value("--name").value_or("");
   course::Answers all;
-  Problems ignored;
-  for (const course::SavedAnswer& row : course::read_answer_table(*file, ignored))
-    if (row.who == who && !row.is_late && !row.is_earlier) all.push_back(row.given);
+  for (const course::SavedAnswer& row : earlier_answers(arguments, *file, who))
+    if (!row.is_late && !row.is_earlier) all.push_back(row.given);
   for (const course::GivenAnswer& given : answers) course::add_answer(all, given);
   write_file(*file, course::answer_table(who, quiz, all, terminal.language));
   // The name of a file has no display names.

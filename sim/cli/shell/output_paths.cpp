@@ -59,20 +59,18 @@ struct RunOutput {
 
 std::vector<RunOutput> outputs_of(const Arguments& arguments) {
   std::vector<RunOutput> outputs;
-  const auto add = [&](std::string_view flag, const FileKind& kind) {
+  const auto add = [&](std::string_view flag, FileKind kind) {
     if (auto path = arguments.value(flag)) outputs.push_back({flag, std::move(*path), kind});
   };
-  add("--trace", {"jsonl ndjson"});
-  add("--svg", {"svg", "<svg"});
-  add("--plot", {"svg", "<svg"});
-  add("--diagram", {"svg", "<svg"});
-  for (const ExportFormat& format : export_formats()) add(format.flag, {format.ending, format.sign});
+  add("--trace", FileKind::trace);
+  for (const char* flag : {"--svg", "--plot", "--diagram"}) add(flag, FileKind::picture);
+  for (const ExportFormat& format : export_formats()) add(format.flag, format.kind);
   return outputs;
 }
 
 }  // namespace
 
-void check_output_path(std::string_view flag, const std::string& path, const FileKind& kind) {
+void check_writable(std::string_view flag, const std::string& path) {
   if (path == "-") return;
   if (path.empty()) throw BadInput(std::string(flag), say(kFileNoName));
   std::error_code none;
@@ -83,12 +81,16 @@ void check_output_path(std::string_view flag, const std::string& path, const Fil
   const std::string asked = fs::exists(path, none) ? path : folder.empty() ? "." : folder.string();
   if (access(asked.c_str(), W_OK) != 0)
     refuse(flag, path, say(sentence::file_not_writable, std::generic_category().message(errno)));
-  check_output_kind(flag, path, kind);
 }
 
-void check_output_kind(std::string_view flag, const std::string& path, const FileKind& kind) {
-  if (auto other = other_kind_at(path, kind))
-    refuse(flag, path, std::move(other->message), std::move(other->hint));
+void check_replaceable(const Arguments& arguments, std::string_view flag, const std::string& path, bool is_own) {
+  if (!is_own && !is_free_path(path) && !arguments.has(kForceFlag.name))
+    refuse(flag, path, say(kOtherFile), say(kOtherFileHint));
+}
+
+void check_output_path(const Arguments& arguments, std::string_view flag, const std::string& path, FileKind kind) {
+  check_writable(flag, path);
+  check_replaceable(arguments, flag, path, is_own_file(path, kind));
 }
 
 void check_not_input(std::string_view flag, const std::string& path, const std::string& input, Input kind) {
@@ -102,7 +104,7 @@ void check_output_paths(const std::string& input, const Arguments& arguments) {
   bool is_taken_twice = false;
   for (const RunOutput& output : outputs) {
     check_not_input(output.flag, output.path, input);
-    check_output_path(output.flag, output.path, output.kind);
+    check_output_path(arguments, output.flag, output.path, output.kind);
     constexpr Text kOnlySvg{"this flag writes SVG. For PNG or PDF, use gui --slide diagram",
                             "esta opción escribe SVG. Para PNG o PDF, use gui --slide diagram"};
     if (output.flag == "--diagram" && (output.path.ends_with(".png") || output.path.ends_with(".pdf")))

@@ -8,15 +8,17 @@
 
 namespace netsplit::cli {
 
-/// Throws BadInput when the file that a flag names cannot be written: a directory, no permission, no such
-/// folder, or a file of another kind.
-void check_output_path(std::string_view flag, const std::string& path, const FileKind& kind);
+inline constexpr Flag kForceFlag{"--force", "", "", {"let an output replace a file that netsplit did not write", "permite sustituir un archivo que no escribió netsplit"}};
 
-/// Throws BadInput when a file of another kind is there.
-void check_output_kind(std::string_view flag, const std::string& path, const FileKind& kind);
+/// Throws BadInput when the file that a flag names cannot be written: a directory, no permission or no such
+/// folder.
+void check_writable(std::string_view flag, const std::string& path);
 
-inline constexpr FileKind kScenarioFile{"json", "\"nodes\""}, kPlanFile{"json", "\"scenarios\""},
-    kPageFile{"html htm", "<html"}, kResultsFile{"sqlite sqlite3 db", "SQLite format 3"};
+/// Throws BadInput when a write would destroy a file, and --force is missing. `is_own`: it is earlier output.
+void check_replaceable(const Arguments& arguments, std::string_view flag, const std::string& path, bool is_own);
+
+/// Makes both checks for an output of that kind.
+void check_output_path(const Arguments& arguments, std::string_view flag, const std::string& path, FileKind kind);
 
 enum class Input { scenario, other };
 

@@ -261,7 +261,7 @@ ExportFormat chrome_trace_format() {
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         return std::make_unique<ChromeTrace>(names, file, options);
       },
-      "\"traceEvents\""};
+      FileKind::chrome_trace};
 }
 
 }  // namespace netsplit

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/base/text.hpp"
+#include "sim/trace/file_kind.hpp"
 #include "sim/trace/names.hpp"
 #include "sim/trace/output_file.hpp"
 #include "sim/trace/record.hpp"
@@ -46,9 +47,7 @@ struct ExportFormat {
   Text about, title;
   /// `names` and `file` must outlive it. The file is the caller's to close.
   std::unique_ptr<Export> (*make)(const TraceNames& names, OutputFile& file, const ExportOptions& options);
-  /// A text in all files of the format, also in those of other programs; needed where other formats have the
-  /// same ending.
-  std::string_view sign = {};
+  FileKind kind;
 };
 
 /// All of them, in the order in which they are taught.

@@ -168,7 +168,8 @@ ExportFormat history_format() {
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         if (file.path().ends_with(".edn")) return std::make_unique<EdnHistory>(names, file, options);
         return std::make_unique<JsonHistory>(names, file, options);
-      }};
+      },
+ FileKind::history};
 }
 
 }  // namespace netsplit

@@ -249,7 +249,8 @@ ExportFormat pcapng_format() {
       {"Messages for Wireshark…", "Mensajes para Wireshark…"},
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         return std::make_unique<Pcapng>(names, file, options);
-      }};
+      },
+ FileKind::pcapng};
 }
 
 }  // namespace netsplit

@@ -174,7 +174,8 @@ ExportFormat shiviz_format() {
       {"Who could know what, for ShiViz…", "Quién podía saber qué, para ShiViz…"},
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         return std::make_unique<Shiviz>(names, file, options);
-      }};
+      },
+ FileKind::shiviz};
 }
 
 }  // namespace netsplit

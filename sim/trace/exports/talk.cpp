@@ -143,7 +143,8 @@ ExportFormat graphml_format() {
       {"Who talked to whom: GraphML…", "Quién habló con quién: GraphML…"},
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         return std::make_unique<GraphmlTalk>(names, file, options);
-      }};
+      },
+ FileKind::graphml};
 }
 
 ExportFormat dot_format() {
@@ -154,7 +155,8 @@ ExportFormat dot_format() {
       {"Who talked to whom: Graphviz…", "Quién habló con quién: Graphviz…"},
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         return std::make_unique<DotTalk>(names, file, options);
-      }};
+      },
+ FileKind::dot};
 }
 
 }  // namespace netsplit
