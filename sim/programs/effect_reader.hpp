@@ -17,8 +17,6 @@ struct ProgramNode {
   std::string durable = "{}";
   /// By timer.
   std::bitset<64> is_about_node, is_about_number;
-  /// The program has got the start of this life.
-  bool has_started = false;
 };
 
 /// Carries out the effects of one answer.

@@ -42,7 +42,6 @@ class ProgramPopulation final : public Population {
 
   void construct(std::uint32_t local, bool keep_durable) override {
     nodes_[local].mirror = new_mirror();
-    nodes_[local].has_started = false;
     if (!keep_durable) nodes_[local].durable = "{}";
   }
   void configure(std::uint32_t local, std::size_t field, const FieldValue& value) override {
@@ -59,10 +58,6 @@ class ProgramPopulation final : public Population {
 
   void call(const Call& call, const Frame& frame) override {
     ProgramNode& node = nodes_[frame.local];
-    // A step at 0 s comes before the start of its node, but the first event of a program is its start.
-    if (call.kind == Call::Kind::start && std::exchange(node.has_started, true)) return;
-    if (call.kind == Call::Kind::configured && !node.has_started) return;
-    if (call.kind == Call::Kind::command && !node.has_started) this->call({.kind = Call::Kind::start}, frame);
     const std::string keys = event_keys(call, frame);
     if (keys.empty()) return;
     const std::string event = fmt::format(R"({{"now":{},"wall":{},{}}})", ns(frame.now),

@@ -408,6 +408,7 @@ void Calls::go_off_inlined(const Parts& parts, const Event& event, const Tag& ta
 
 void Calls::start_node(const Parts& parts, NodeId node) {
   RunState& run = parts.run;
+  run.awaits_start[node.index()] = false;
   run.hash(kStartHash, node);
   if (run.is_watched())
     run.tell(

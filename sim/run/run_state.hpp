@@ -53,6 +53,8 @@ struct RunState {
   Bodies bodies;
   NodeTable nodes;
   Machines machines;
+  /// By NodeId: the node's first start is still in the queue. Steps at 0 s come before it.
+  std::vector<bool> awaits_start;
 
   /// The event or step at hand, and how many packets it has sent.
   EventId current = kNoEvent;

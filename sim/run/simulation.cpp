@@ -30,6 +30,7 @@ constexpr std::uint32_t kMostLooksAtOneInstant = 512;
 
 Simulation::Simulation(std::shared_ptr<const Blueprint> blueprint)
     : run_(std::move(blueprint)), transport_(*run_.blueprint), calls_(*run_.blueprint->wiring) {
+  run_.awaits_start.resize(run_.nodes.size());
   for (const Group& group : run_.blueprint->scenario.groups) {
     for (std::uint32_t i = 0; i < group.count; ++i) {
       const NodeId node{group.first.value + i};
@@ -39,6 +40,7 @@ Simulation::Simulation(std::shared_ptr<const Blueprint> blueprint)
         run_.set_status(node, NodeStatus::absent);
         continue;
       }
+      run_.awaits_start[node.index()] = true;
       run_.scheduler.schedule(kStart, pack(EventKind::start, 0, kNoLayer), node, 0);
     }
   }
@@ -253,7 +255,9 @@ void Simulation::handle(const Parts& parts, const Event& event) {
       if (!calls_.end_timer(parts, event, tag)) run_.no_event();
       break;
     case EventKind::start:
-      if (!run_.nodes.is_up(event.node) || run_.nodes.incarnation(event.node) != 0) break;
+      if (!run_.nodes.is_up(event.node) || run_.nodes.incarnation(event.node) != 0 ||
+          !run_.awaits_start[event.node.index()])
+        break;
       run_.nodes.is_paused(event.node) ? run_.park(event, event.node) : calls_.start_node(parts, event.node);
       break;
     case EventKind::restart: faults_.on_lifecycle_event(parts, event); break;

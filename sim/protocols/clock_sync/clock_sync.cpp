@@ -23,15 +23,9 @@ Duration largest_drift(Duration measured, Probability max_drift) {
 
 }  // namespace
 
-void ClockSync::take_roles(const Ctx& ctx) {
-  // A command at 0 s comes before on_start, so both call this.
-  if (server_ != kNobody) return;
+void ClockSync::on_start(Ctx& ctx) {
   server_ = ctx.config().server == kNobody ? ctx.peers().front() : ctx.config().server;
   is_server_ = server_ == ctx.self();
-}
-
-void ClockSync::on_start(Ctx& ctx) {
-  take_roles(ctx);
   if (is_server_ || ctx.config().poll == Duration{0}) return;
   on_command(ctx, Sync{});
   ctx.arm_every(Timer::poll, ctx.config().poll);
@@ -47,7 +41,6 @@ void ClockSync::on_timer(Ctx& ctx, Timer timer, About about) {
 // Cristian's method.
 
 void ClockSync::on_command(Ctx& ctx, const Sync&) {
-  take_roles(ctx);
   if (!is_server_) ctx.send(server_, AskTime{ctx.now()});
 }
 
@@ -92,7 +85,6 @@ std::optional<ClockSync::Interval> ClockSync::read_clock(Ctx& ctx) const {
 
 /// The stamp is the latest time that it can be, so it is not in the past.
 void ClockSync::on_command(Ctx& ctx, const Write& write) {
-  take_roles(ctx);
   const auto now = read_clock(ctx);
   if (!now) {
     ctx.add(kRefusedWrites, 1);

@@ -102,7 +102,6 @@ struct ClockSync {
     NodeId then = kNobody;
   };
 
-  void take_roles(const Context<ClockSync>& ctx);
   /// Nothing for a client that has no answer yet.
   std::optional<Interval> interval(LocalTime now, WallTime wall, const Config& config) const;
   std::optional<Interval> read_clock(Context<ClockSync>& ctx) const;

@@ -21,8 +21,7 @@ Lane channel(const Ctx& ctx) { return ctx.config().is_ordered ? Lane("channel") 
 void GlobalSnapshot::on_start(Ctx& ctx) {
   // A bank that has lost its state stays out, so it has no channels.
   if (ctx.has_restarted()) return ctx.meet_limit(kLostState);
-  // A command at 0 s comes before on_start, so it calls this itself.
-  if (std::exchange(is_open_, true)) return;
+  is_open_ = true;
   opening_ = balance_ = ctx.config().balance;
   incoming_ = outgoing_ = ctx.neighbours();
   for (const NodeId neighbour : outgoing_) ctx.send(neighbour, Hello{}, channel(ctx));
@@ -45,7 +44,6 @@ void GlobalSnapshot::on_broken(Ctx& ctx, NodeId peer) {
 // The computation.
 
 void GlobalSnapshot::on_command(Ctx& ctx, const Pay& pay) {
-  on_start(ctx);
   if (!contains(outgoing_, pay.to)) return ctx.mark(HasNoChannel{pay.to});
   balance_.micro_usd -= pay.amount.micro_usd;
   ctx.send(pay.to, Payment{pay.amount, part_.has_value()}, channel(ctx));
@@ -78,7 +76,6 @@ void GlobalSnapshot::on_message(Ctx& ctx, NodeId from, const Payment& payment) {
 // The snapshot.
 
 void GlobalSnapshot::on_command(Ctx& ctx, const Start&) {
-  on_start(ctx);
   if (part_ || !is_open_) return;
   record(ctx);
   if (incoming_.empty()) ctx.mark(Finishes{});

@@ -33,8 +33,6 @@ void Paxos::on_start(Ctx& ctx) {
 }
 
 void Paxos::on_command(Ctx& ctx, const Propose& propose) {
-  // A command at 0 s comes before on_start.
-  if (acceptors_.empty()) acceptors_ = acceptors_of(ctx);
   if (durable.learned) return;
   wish_ = propose.value;
   record(ctx, kPropose, 0, wish_);

@@ -51,8 +51,6 @@ void TwoPhaseCommit::on_timer(Ctx& ctx, Timer timer) {
 // The coordinator.
 
 void TwoPhaseCommit::on_command(Ctx& ctx, const Begin&) {
-  // A command at 0 s comes before on_start.
-  if (coordinator_ == kNobody) take_roles(ctx);
   if (!is_coordinator_ || durable.has_begun) return ctx.meet_limit(kOneTransaction);
   durable.has_begun = true;
   phase_ = Phase::voting;

@@ -395,6 +395,8 @@ void Faults::configure(const Parts& parts, NodeId node, FaultId fault, const ver
               .node = node,
               .fault = fault});
   if (!run.nodes.is_up(node) || run.layer(layer).height >= run.nodes.stopped_from(node)) return;
+  // on_start will see the new value.
+  if (run.awaits_start[node.index()]) return;
   parts.calls.make_or_keep(
       parts, node,
       {layer, Call::Kind::configured, static_cast<std::uint8_t>(set.field), kNobody, {}, kNoBody, false});
@@ -404,7 +406,8 @@ void Faults::command(const Parts& parts, NodeId node, FaultId fault, const verbs
   RunState& run = parts.run;
   const LayerId layer = run.layer_named(node, verb.layer);
   if (layer == kNoLayer || !run.nodes.is_up(node) || run.nodes.is_paused(node)) return;
-  if (run.layer(layer).height >= run.nodes.stopped_from(node)) return;
+  if (run.awaits_start[node.index()]) parts.calls.start_node(parts, node);
+  if (!run.nodes.is_up(node) || run.layer(layer).height >= run.nodes.stopped_from(node)) return;
   const auto values = command_values(verb, run.resolved(fault).arguments);
   if (!values) return;
   run.touch(fault, node);
