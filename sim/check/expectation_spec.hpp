@@ -55,6 +55,8 @@ struct ExpectationSpec {
   bool is_invariant = false;
   /// It is an option of a question. The scenario neither wants it to hold nor to fail.
   bool is_option = false;
+  /// Of an invariant: the instance that declares it.
+  LayerId instance = kNoLayer;
 };
 
 /// An expectation as programs write it that make a judge without a scenario; it becomes the struct above.

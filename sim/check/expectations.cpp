@@ -74,6 +74,10 @@ class ExpectationsMaker {
 
   // Claims.
 
+  const ProtocolInstance* home_of(LayerId instance) const {
+    return instance == kNoLayer ? nullptr : &vocabulary_.instance_of(instance);
+  }
+
   /// Notes what the claim reads, and counts its quantifiers.
   Watch watch_of(Claim claim) const {
     Watch watch;
@@ -120,7 +124,7 @@ class ExpectationsMaker {
     e.is_option = spec.is_option;
     e.window = read_window(index, spec);
     result_->expectations.push_back(std::move(e));
-    auto claim = parse_claim(spec.claim.text, vocabulary_);
+    auto claim = parse_claim(spec.claim.text, vocabulary_, home_of(spec.instance));
     if (!claim) {
       fail(index, Part::claim, std::move(claim.error()));
       return {};
@@ -222,7 +226,8 @@ class ExpectationsMaker {
     visited_.assign(vocabulary_.properties().size(), Visit::not_yet);
     if (setup_.all_properties)
       for (std::size_t p = 0; p < visited_.size(); ++p)
-        if (!is_unread_routine(vocabulary_.properties()[p])) wanted_.push_back(p);
+        if (const PropertyInfo& property = vocabulary_.properties()[p]; property.instance != kNoLayer && !is_unread_routine(property))
+          wanted_.push_back(p);
     for (const std::size_t p : wanted_) visit(p);
   }
 
@@ -250,7 +255,7 @@ class ExpectationsMaker {
       return;
     }
     visited_[property] = Visit::under_way;
-    auto claim = parse_claim(info.claim, vocabulary_, info.home);
+    auto claim = parse_claim(info.claim, vocabulary_, home_of(info.instance));
     if (!claim) {
       fail(property, Part::property, std::move(claim.error()));
     } else {
@@ -263,12 +268,12 @@ class ExpectationsMaker {
     visited_[property] = Visit::done;
   }
 
-  /// The layers of the protocol that declares it, and of no other.
+  /// The layers of the instance that declares it, and of no other.
   PairPlan pair_plan(const PropertyInfo& info) const {
     PairPlan plan{.property = info.pairs, .places = {}, .nodes = 0};
     for (const GroupEntry& group : vocabulary_.groups())
       for (const LayerEntry& layer : group.layers) {
-        if (layer.protocol.get() != info.home) continue;
+        if (layer.instance != info.instance) continue;
         plan.places.push_back({group.nodes, layer.id, plan.nodes});
         plan.nodes += group.nodes.count;
       }

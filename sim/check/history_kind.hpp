@@ -32,6 +32,13 @@ class HistoryView {
                        SimTime end = kStart, SimTime calm_until = kStart)
       : all_(&all), history_(history), counted_from_(counted_from), end_(end), calm_until_(calm_until) {}
 
+  /// Only the operations of one system, as in Operation::part.
+  HistoryView only_part(std::size_t part) const {
+    HistoryView view = *this;
+    view.part_ = part;
+    return view;
+  }
+
   /// The end of the run. kStart if it is not known.
   SimTime end() const { return end_; }
   /// When the first step harmed nodes or links. kForever if none did, and kStart if it is not known.
@@ -41,7 +48,7 @@ class HistoryView {
   template <class F>
   void for_each(F&& f) const {
     all_->for_each([&](const Operation& o) {
-      if (o.history == history_ && o.in_kind != Operation::kNotInKind) f(o);
+      if (o.history == history_ && o.in_kind != Operation::kNotInKind && part_.value_or(o.part) == o.part) f(o);
     });
   }
   /// Whether the run counts what is found out about that operation. Requires one of the view.
@@ -53,6 +60,7 @@ class HistoryView {
  private:
   const Operations* all_;
   std::size_t history_;
+  std::optional<std::size_t> part_;
   SimTime counted_from_, end_, calm_until_;
 };
 
@@ -123,6 +131,8 @@ struct HistoryKind {
   bool leaves_out_others = false;
   /// The role of the metrics that count its operations.
   MetricRole role = MetricRole::none;
+  /// Its servers share no data, so only common clients tie two of them into one system.
+  bool is_stateless = false;
 
   bool refuses_others() const { return !operations.empty() && !leaves_out_others; }
 };

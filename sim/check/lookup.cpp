@@ -193,7 +193,7 @@ std::vector<NameLookup::Hit> NameLookup::fields(const GroupEntry& group, std::st
     const auto index = static_cast<std::uint16_t>(found - observations.begin());
     hits.push_back({&layer, FieldRef{layer.id, index}, found->type, found->unit});
   }
-  const auto at_home = [&](const Hit& hit) { return hit.layer->protocol.get() == home_; };
+  const auto at_home = [&](const Hit& hit) { return hit.layer->protocol.get() == home_->protocol; };
   if (home_ && std::any_of(hits.begin(), hits.end(), at_home)) {
     hits.erase(std::remove_if(hits.begin(), hits.end(), [&](const Hit& h) { return !at_home(h); }),
                hits.end());
@@ -258,6 +258,13 @@ std::expected<std::vector<Operand>, ClaimError> NameLookup::node_field(NameUse n
 std::size_t NameLookup::metric(std::string_view name) const {
   const std::size_t found = vocabulary_.metric(name);
   const NodeNames& names = vocabulary_.names();
+  if (home_ != nullptr && found != vocabulary_.metrics().size())
+    for (const std::size_t own : vocabulary_.metrics()[found].covered) {
+      const MetricInfo& metric = vocabulary_.metrics()[own];
+      if (metric.part ? !ranges_intersection(vocabulary_.histories()[metric.of].parts[*metric.part].nodes, home_->nodes).empty()
+                      : metric.instance == home_->first)
+        return own;
+    }
   if (found != vocabulary_.metrics().size() || !name.ends_with('s') || names.find(name) || names.group(name))
     return found;
   name.remove_suffix(1);
@@ -411,7 +418,7 @@ std::expected<std::vector<MarkRef>, ClaimError> NameLookup::marks(NameUse name) 
     add_once(known, full);
     if (m.name == name.text || full == name.text) found.push_back(&m);
   }
-  const auto at_home = [&](const MarkEntry* m) { return m->protocol == home_; };
+  const auto at_home = [&](const MarkEntry* m) { return &vocabulary_.instance_of(m->mark.layer) == home_; };
   if (home_ && std::any_of(found.begin(), found.end(), at_home)) {
     found.erase(std::remove_if(found.begin(), found.end(), [&](const MarkEntry* m) { return !at_home(m); }),
                 found.end());

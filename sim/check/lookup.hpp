@@ -22,7 +22,10 @@ struct NameUse {
 
 class NameLookup {
  public:
-  NameLookup(const Vocabulary& vocabulary, const ProtocolInfo* home) : vocabulary_(vocabulary), home_(home) {}
+  NameLookup(const Vocabulary& vocabulary, const ProtocolInstance* home) : vocabulary_(vocabulary), home_(home) {}
+
+  /// The instance whose declaration the text is. May be null.
+  const ProtocolInstance* home() const { return home_; }
 
   /// A field, a metric, a node or a group. `its`: the nodes of the quantifier around, or null.
   std::expected<Operand, ClaimError> value(NameUse name, const NodeRanges* its) const;
@@ -55,7 +58,7 @@ class NameLookup {
   std::vector<std::string> field_names(const GroupEntry& group) const;
 
   const Vocabulary& vocabulary_;
-  const ProtocolInfo* home_;
+  const ProtocolInstance* home_;
 };
 
 /// "a flag", "a duration", "a plain number" …

@@ -35,6 +35,7 @@ Measured::Measured(std::shared_ptr<const Expectations> plan)
     histories_.emplace_back();
     histories_.back().by_operation.resize(history.operations.size());
     histories_.back().tallies.resize(history.declared.metrics.size());
+    histories_.back().parts.resize(history.parts.size(), {.tallies = histories_.back().tallies});
   }
   const auto time_of = [](const WindowMoment& moment) {
     return moment.kind == WindowMoment::Kind::time ? moment.time : kForever;
@@ -81,7 +82,7 @@ bool Measured::add(const OperationRecord& record) {
   const auto outcome = static_cast<Outcome>(record.outcome);
   const Operation* known = operations_.find(record.id);
   const bool is_new = known == nullptr;
-  std::size_t history = 0, operation = 0;
+  std::size_t history = 0, operation = 0, part = 0;
   if (!is_new) {
     if (outcome == Outcome::invoke) return false;
     history = known->history;
@@ -91,6 +92,7 @@ bool Measured::add(const OperationRecord& record) {
     const Vocabulary::LayerHistory* layer = plan_->vocabulary->history_of(record.layer);
     if (layer == nullptr) return false;
     history = layer->history;
+    part = layer->part;
     if (outcome != Outcome::invoke) {
       if (histories[history].declared.refuses_others())
         refuse(history, false, say(kNeverBegan, histories[history].kind));
@@ -111,7 +113,7 @@ bool Measured::add(const OperationRecord& record) {
   const bool was_discarded = !is_new && known->discarded;
   const Operation before = had_ended ? *known : Operation{};
   const Operation& after = operations_.add(record, static_cast<std::uint16_t>(history),
-                                           static_cast<std::uint16_t>(operation), in_kind);
+                                           static_cast<std::uint16_t>(operation), in_kind, static_cast<std::uint16_t>(part));
   if (!findings_.empty()) findings_.clear();
   if (!spreads_.empty()) spreads_.clear();
   if (after.invoked < plan_->measure_from) return false;
@@ -119,6 +121,8 @@ bool Measured::add(const OperationRecord& record) {
   if (is_new || has_ended != had_ended) {
     count(histories_[history].all, after, after.outcome);
     count(histories_[history].by_operation[operation], after, after.outcome);
+    histories_[history].parts[after.part].invoked += is_new ? 1 : 0;
+    histories_[history].parts[after.part].ok += after.acknowledged() ? 1 : 0;
     if (after.outcome == Outcome::ok) add_latency_to_periods(after);
   }
   if (has_ended && in_kind != Operation::kNotInKind) tally(before, after);
@@ -157,9 +161,11 @@ void Measured::tally(const Operation& before, const Operation& after) {
     if (metrics[m].counts == nullptr) continue;
     const bool was = before.known && metrics[m].counts(before), is = metrics[m].counts(after);
     if (was == is) continue;
-    Tally& tally = histories_[after.history].tallies[m];
-    tally.count += is ? 1 : -1;
-    if (is && tally.first == kNoOperation) tally.first = after.id;
+    History& history = histories_[after.history];
+    for (Tally* const tally : {&history.tallies[m], &history.parts[after.part].tallies[m]}) {
+      tally->count += is ? 1 : -1;
+      if (is && tally->first == kNoOperation) tally->first = after.id;
+    }
   }
 }
 
@@ -214,6 +220,44 @@ const Measured::Totals& Measured::totals(const MetricInfo& metric) const {
                                                          : history.by_operation[metric.operation];
 }
 
+const Measured::Tally& Measured::tally_of(const MetricInfo& metric) const {
+  const History& history = histories_[metric.of];
+  return (metric.part ? history.parts[*metric.part].tallies : history.tallies)[metric.operation];
+}
+
+std::int64_t Measured::total_of(const MetricInfo& metric) const {
+  if (metric.covered.empty()) return totals_[metric.of];
+  std::int64_t all = 0;
+  for (const std::size_t covered : metric.covered) {
+    const std::int64_t own = totals_[plan_->vocabulary->metrics()[covered].of];
+    all = metric.is_maximum ? std::max(all, own) : all + own;
+  }
+  return all;
+}
+
+/// A flag and a time are those of the worst system. Counts add up.
+HistoryFinding Measured::covering_finding(const MetricInfo& metric) const {
+  const bool is_count = metric.type == ValueType::number && metric.unit == Unit::none;
+  HistoryFinding all = finding(metric.covered.front());
+  bool is_decided = all.value.has_value();
+  for (const std::size_t covered : std::span(metric.covered).subspan(1)) {
+    const HistoryFinding& own = finding(covered);
+    is_decided = is_decided && own.value;
+    if (!own.value) continue;
+    if (is_count && all.value) {
+      *all.value += *own.value;
+      if (all.offenders.empty()) all.shown = own.shown;
+      all.offenders.append_range(own.offenders);
+      all.amounts.append_range(own.amounts);
+    } else if (!all.value || (metric.better == Better::more ? own.value < all.value : own.value > all.value)) {
+      all = own;
+    }
+  }
+  // A violation in one system decides, whatever the others did.
+  const bool is_violated = metric.type == ValueType::flag && all.value == (metric.better == Better::more ? 0 : 1);
+  return is_decided || is_violated ? all : HistoryFinding{};
+}
+
 std::optional<Value> Measured::metric(std::size_t metric, const World& world, SimTime now) const {
   using Kind = MetricInfo::Kind;
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
@@ -236,13 +280,13 @@ std::optional<Value> Measured::metric(std::size_t metric, const World& world, Si
     case Kind::failed: return Value::count(totals(info).failed);
     case Kind::unknown: return Value::count(totals(info).unknown);
     case Kind::not_ok: return Value::count(totals(info).failed + totals(info).unknown);
-    case Kind::tally: return Value::count(histories_[info.of].tallies[info.operation].count);
+    case Kind::tally: return Value::count(tally_of(info).count);
     case Kind::finding: {
       const auto value = finding(metric).value;
       if (!value) return {};
       return Value{info.type, info.unit, *value, {}, {}};
     }
-    case Kind::total: return Value::quantity(info.unit, totals_[info.of]);
+    case Kind::total: return Value::quantity(info.unit, total_of(info));
     case Kind::latency:
     case Kind::measure:
     case Kind::spread: break;
@@ -255,22 +299,25 @@ const HistoryFinding& Measured::finding(std::size_t metric) const {
   if (known != findings_.end()) return known->second;
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
   if (histories_[info.of].is_beyond_judgement) return findings_[metric] = {};
+  if (!info.covered.empty()) return findings_[metric] = covering_finding(info);
   const HistoryView view(operations_, info.of, plan_->measure_from, end_, calm_until_);
-  return findings_[metric] = plan_->vocabulary->declared(info).check(view, CheckLimits{});
+  return findings_[metric] = plan_->vocabulary->declared(info).check(view.only_part(info.part.value_or(0)), CheckLimits{});
 }
 
 bool Measured::checks_empty_history(std::size_t metric) const {
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
   if (info.kind != MetricInfo::Kind::finding && info.kind != MetricInfo::Kind::tally) return false;
   const HistoryMetric& declared = plan_->vocabulary->declared(info);
-  return (declared.type == ValueType::flag || declared.better == Better::less) &&
-         histories_[info.of].all.ok == 0;
+  if (declared.type != ValueType::flag && declared.better != Better::less) return false;
+  const History& history = histories_[info.of];
+  if (info.part) return history.parts[*info.part].ok == 0;
+  return history.all.ok == 0 || std::ranges::any_of(history.parts, [](const History::Part& part) { return part.invoked != 0 && part.ok == 0; });
 }
 
 const Operation* Measured::first_offender(std::size_t metric) const {
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
   if (info.kind == MetricInfo::Kind::tally)
-    return operations_.find(histories_[info.of].tallies[info.operation].first);
+    return operations_.find(tally_of(info).first);
   if (info.kind != MetricInfo::Kind::finding || finding(metric).offenders.empty()) return nullptr;
   return operations_.find(finding(metric).offenders.front());
 }
@@ -299,7 +346,10 @@ const Distribution& Measured::spread(std::size_t metric) const {
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
   if (is_new && !histories_[info.of].is_beyond_judgement) {
     const HistoryView view(operations_, info.of, plan_->measure_from);
-    for (const std::int64_t value : plan_->vocabulary->declared(info).measure(view)) known->second.add(value);
+    const HistoryMetric& declared = plan_->vocabulary->declared(info);
+    // A throughput counts all systems together.
+    for (std::size_t part = 0; part < (declared.is_throughput ? 1 : histories_[info.of].parts.size()); ++part)
+      for (const std::int64_t value : declared.measure(declared.is_throughput ? view : view.only_part(part))) known->second.add(value);
   }
   return known->second;
 }

@@ -82,6 +82,8 @@ class Measured {
   }
   /// The value of a metric that has one; nothing while it is not known.
   std::optional<Value> metric(std::size_t metric, const World& world, SimTime now) const;
+  /// Requires MetricInfo::is_distribution().
+  const Distribution& distribution(std::size_t metric) const;
   std::optional<std::int64_t> statistic(std::size_t metric, Statistic statistic) const;
   std::optional<std::int64_t> statistic(const operands::MetricStatistic& operand) const;
 
@@ -91,7 +93,7 @@ class Measured {
   }
 
   const Operations& operations() const { return operations_; }
-  /// Whether the metric looks for violations in a history in which no operation has succeeded.
+  /// Whether the metric looks for violations in a system in which no operation has succeeded.
   bool checks_empty_history(std::size_t metric) const;
   /// The first operation that a tally counted, or that speaks against a finding. Null if there is none, and
   /// for every other metric.
@@ -134,6 +136,12 @@ class Measured {
     std::vector<Totals> by_operation;
     /// By position in HistoryKind::metrics.
     std::vector<Tally> tallies;
+    struct Part {
+      std::int64_t invoked = 0, ok = 0;
+      std::vector<Tally> tallies;
+    };
+    /// By position in HistoryInfo::parts.
+    std::vector<Part> parts;
     /// Its kind could not judge something in it: nothing is found out at the end.
     bool is_beyond_judgement = false;
   };
@@ -152,8 +160,10 @@ class Measured {
   Duration held(std::size_t property, SimTime now) const;
   void note_first_time(Property& property, SimTime now) const;
   const Distribution& spread(std::size_t metric) const;
-  const Distribution& distribution(std::size_t metric) const;
   const Totals& totals(const MetricInfo& metric) const;
+  const Tally& tally_of(const MetricInfo& metric) const;
+  std::int64_t total_of(const MetricInfo& metric) const;
+  HistoryFinding covering_finding(const MetricInfo& metric) const;
   void count(Totals& totals, const Operation& operation, Outcome outcome) const;
   void tally(const Operation& before, const Operation& after);
   void refuse(std::size_t history, bool always, const UserText& why);

@@ -22,7 +22,7 @@ void set_kept(Operation& operation) {
 }  // namespace
 
 const Operation& Operations::add(const OperationRecord& record, std::uint16_t history,
-                                 std::uint16_t operation, std::uint8_t in_kind) {
+                                 std::uint16_t operation, std::uint8_t in_kind, std::uint16_t part) {
   const std::size_t index = record.id.index();
   table_.resize(index + 1);
   Operation& entry = table_.edit(index);
@@ -38,6 +38,7 @@ const Operation& Operations::add(const OperationRecord& record, std::uint16_t hi
     entry.history = history;
     entry.operation = operation;
     entry.in_kind = in_kind;
+    entry.part = part;
     entry.client = record.node;
     entry.key = record.key;
     entry.argument = record.value;
@@ -45,7 +46,7 @@ const Operation& Operations::add(const OperationRecord& record, std::uint16_t hi
       carried_by(entry).argument = std::make_shared<const OperationValue>(*record.carried);
     entry.invoked = record.time;
     entry.invoked_at = place;
-    if (const auto highest = highest_.find({history, record.key}); highest != highest_.end())
+    if (const auto highest = highest_.find({history, part, record.key}); highest != highest_.end())
       floors_[record.id] = highest->second;
     return entry;
   }
@@ -54,7 +55,7 @@ const Operation& Operations::add(const OperationRecord& record, std::uint16_t hi
     if (entry.discarded && !entry.outranked && record.heard_sent > entry.discarded_time) set_kept(entry);
     if (const auto rank = ranks_.find(record.id); rank != ranks_.end()) {
       if (outcome == Outcome::ok) {
-        WriteRank& highest = highest_.try_emplace({entry.history, entry.key}, rank->second).first->second;
+        WriteRank& highest = highest_.try_emplace({entry.history, entry.part, entry.key}, rank->second).first->second;
         highest = std::max(highest, rank->second);
       }
       ranks_.erase(rank);

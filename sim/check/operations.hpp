@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <tuple>
 #include <utility>
 
 #include "sim/base/ids.hpp"
@@ -32,6 +33,8 @@ struct Operation {
   /// Which history, and which operation of it: positions in Vocabulary::histories() and its operations.
   std::uint16_t history = 0;
   std::uint16_t operation = 0;
+  /// Its client's system: a position in HistoryInfo::parts.
+  std::uint16_t part = 0;
   /// Outcome::invoke while it is open.
   Outcome outcome = Outcome::invoke;
   bool discarded = false;
@@ -85,7 +88,7 @@ class Operations {
   /// Puts a record into its entry. `history`, `operation` and `in_kind` as in Operation; a record that ends
   /// what has ended already changes nothing but the place in the order. Returns the entry as it is now.
   const Operation& add(const OperationRecord& record, std::uint16_t history, std::uint16_t operation,
-                       std::uint8_t in_kind = Operation::kNotInKind);
+                       std::uint8_t in_kind = Operation::kNotInKind, std::uint16_t part = 0);
 
   /// A store ranks an open write; with a new rank where its client has sent it again.
   void rank(const OperationRecord& write, const WriteRank& rank);
@@ -115,8 +118,8 @@ class Operations {
     std::shared_ptr<const OperationValue> argument, result;
   };
 
-  /// The key of one history.
-  using Key = std::pair<std::uint16_t, std::int64_t>;
+  /// The history, its part and a key.
+  using Key = std::tuple<std::uint16_t, std::uint16_t, std::int64_t>;
 
   Carried& carried_by(Operation& operation);
 

@@ -364,7 +364,7 @@ std::expected<Result, ClaimError> parse_with(Parse parse) {
 }  // namespace
 
 std::expected<Claim, ClaimError> parse_claim(std::string_view text, const Vocabulary& vocabulary,
-                                             const ProtocolInfo* home) {
+                                             const ProtocolInstance* home) {
   return parse_with<Claim>([&] { return ClaimParser(text, vocabulary, home).whole_claim(); });
 }
 

@@ -24,10 +24,11 @@ namespace netsplit {
 /// The byte where it begins, what is wrong, and what to write; column_of() makes a column of the byte.
 using ClaimError = TextError;
 
-/// `home`: the protocol whose property the claim is; of two candidates, its own field or mark is meant.
+/// `home`: the instance that declares the claim. The claim then means only its nodes, and its own fields,
+/// marks and metrics come first.
 /// Any bytes may come in.
 std::expected<Claim, ClaimError> parse_claim(std::string_view text, const Vocabulary& vocabulary,
-                                             const ProtocolInfo* home = nullptr);
+                                             const ProtocolInstance* home = nullptr);
 
 /// A number or a flag by itself, for `sample`: `messages.sent`, `p99(register.latency)`, `count(promote)`,
 /// `a.up`.

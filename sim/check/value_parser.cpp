@@ -81,7 +81,7 @@ void stop_at(std::size_t offset, UserText message, UserText hint) {
   throw ParseStop{{offset, std::move(message), std::move(hint)}};
 }
 
-ValueParser::ValueParser(std::string_view text, const Vocabulary& vocabulary, const ProtocolInfo* home)
+ValueParser::ValueParser(std::string_view text, const Vocabulary& vocabulary, const ProtocolInstance* home)
     : text_(text), vocabulary_(vocabulary), lookup_(vocabulary, home) {
   if (text.size() > kLongestClaim) stop_at(0, say(kClaimTooLong, kLongestClaim));
   token_ = next_token(text_, 0);
@@ -136,7 +136,8 @@ NodeRanges ValueParser::nodes_in(std::string_view text, std::size_t offset) cons
             std::move(selection.error().hint));
   }
   const NodeSelection& nodes = selection.value();
-  return nodes.is_drawn() ? ranges_of(nodes.resolve(vocabulary_.seed())) : fixed_ranges(nodes);
+  const NodeRanges named = nodes.is_drawn() ? ranges_of(nodes.resolve(vocabulary_.seed())) : fixed_ranges(nodes);
+  return lookup_.home() == nullptr ? named : ranges_intersection(named, lookup_.home()->nodes);
 }
 
 Operand ValueParser::known(Side side) {

@@ -22,7 +22,7 @@ struct ParseStop {
 class ValueParser {
  public:
   /// Throws ParseStop for a text that is too long.
-  ValueParser(std::string_view text, const Vocabulary& vocabulary, const ProtocolInfo* home);
+  ValueParser(std::string_view text, const Vocabulary& vocabulary, const ProtocolInstance* home);
 
  protected:
   using Kind = ClaimToken::Kind;

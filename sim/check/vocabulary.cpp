@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 #include "sim/base/text.hpp"
 
@@ -173,20 +174,21 @@ Vocabulary::Vocabulary(NodeNames names, std::uint64_t seed) : names_(std::move(n
 }
 
 void Vocabulary::add_group(std::string name, NodeRange nodes, std::vector<LayerEntry> bottom_first) {
-  for (const LayerEntry& layer : bottom_first) {
+  for (LayerEntry& layer : bottom_first) {
+    add_to_instance(layer, name, nodes);
     const ProtocolInfo& protocol = *layer.protocol;
     if (namesakes_.size() <= layer.id.index()) namesakes_.resize(layer.id.index() + 1);
-    namesakes_[layer.id.index()] = first_layers_.emplace(layer.name, layer.id).first->second;
+    namesakes_[layer.id.index()] = first_layers_.try_emplace({layer.name, layer.instance}, layer.id).first->second;
     for (std::size_t i = 0; i < protocol.marks.size(); ++i) {
       const MarkRef mark{layer.id, static_cast<std::uint8_t>(i)};
       marks_.push_back({protocol.marks[i].name, layer.name, mark, &protocol});
     }
     for (const Property& p : protocol.properties)
       add_property({std::string(p.name), std::string(p.claim), p.says, p.better, &protocol, nullptr,
-                    std::string(p.spanish), p.harm, p.role});
+                    std::string(p.spanish), p.harm, p.role, std::string(p.name), layer.instance});
     for (const PairPropertyInfo& p : protocol.pair_properties)
-      add_property({p.name, "", p.says, p.better, &protocol, &p, p.spanish, p.harm, p.role});
-    if (!protocol.history.empty()) add_history(layer);
+      add_property({p.name, "", p.says, p.better, &protocol, &p, p.spanish, p.harm, p.role, p.name, layer.instance});
+    if (!protocol.history.empty()) add_history(layer, nodes);
     if (!protocol.measures.empty()) add_measures(layer);
     if (!protocol.totals.empty()) add_totals(layer);
   }
@@ -195,13 +197,19 @@ void Vocabulary::add_group(std::string name, NodeRange nodes, std::vector<LayerE
 }
 
 void Vocabulary::add_property(PropertyInfo property) {
-  for (const PropertyInfo& known : properties_) {
-    // Twice in one scenario is one property: its claim speaks of all nodes that have the fields.
-    const bool same_name =
-        known.name == property.name || known.name == property.home->name + "." + property.name;
-    if (known.home == property.home && same_name) return;
+  for (const PropertyInfo& known : properties_)
+    if (known.instance == property.instance && known.declared_name == property.declared_name) return;
+  std::size_t known = metric(property.name);
+  if (known != metrics_.size() && metrics_[known].kind != MetricInfo::Kind::property) {
+    property.name = property.home->name + "." + property.name;
+    known = metric(property.name);
   }
-  if (metric(property.name) != metrics_.size()) property.name = property.home->name + "." + property.name;
+  if (known == metrics_.size()) add_property_metrics(std::move(property));
+  else cover_property(known, std::move(property));
+}
+
+/// Returns the position of the first of its three metrics.
+std::size_t Vocabulary::add_property_metrics(PropertyInfo property) {
   const std::size_t position = properties_.size(), first_metric = metrics_.size();
   property.better = direction_of(property.better, property.harm);
   const auto spanish = [&](std::string_view suffix) {
@@ -215,11 +223,15 @@ void Vocabulary::add_property(PropertyInfo property) {
   add_metric({property.name + ".after", MetricInfo::Kind::property_after, ValueType::number, Unit::duration,
               position, 0, kMetricAfter, property.better == Better::more ? Better::less : Better::neutral,
               spanish(" tras")});
-  for (std::size_t m = first_metric; m < metrics_.size(); ++m) metrics_[m].role = property.role;
+  for (std::size_t m = first_metric; m < metrics_.size(); ++m) {
+    metrics_[m].role = property.role;
+    metrics_[m].instance = property.instance;
+  }
   properties_.push_back(std::move(property));
+  return first_metric;
 }
 
-void Vocabulary::add_history(const LayerEntry& layer) {
+void Vocabulary::add_history(const LayerEntry& layer, NodeRange nodes) {
   const std::string& kind = layer.protocol->history;
   const auto known =
       std::find_if(histories_.begin(), histories_.end(), [&](const auto& h) { return h.kind == kind; });
@@ -243,6 +255,14 @@ void Vocabulary::add_history(const LayerEntry& layer) {
     }
     in_layer.operations.push_back(position);
   }
+  std::vector<HistoryInfo::Part>& parts = histories_[history].parts;
+  in_layer.part = static_cast<std::size_t>(std::ranges::find(parts, layer.history_system, &HistoryInfo::Part::system) - parts.begin());
+  if (in_layer.part == parts.size()) {
+    parts.push_back({layer.history_system});
+    if (in_layer.part == 1) add_part_metrics(history, 0);
+    if (in_layer.part >= 1) add_part_metrics(history, in_layer.part);
+  }
+  parts[in_layer.part].nodes = ranges_union(parts[in_layer.part].nodes, {nodes});
   layer_histories_[layer.id] = std::move(in_layer);
 }
 
@@ -282,20 +302,23 @@ std::size_t Vocabulary::add_measure(std::string_view owner, const Measure& measu
   return measures_++;
 }
 
-/// One metric for all layers of a protocol; under the protocol's name as well if another metric has the name.
+/// One metric for all layers of an instance; under the protocol's name as well if another metric has the name.
 void Vocabulary::add_totals(const LayerEntry& layer) {
   const ProtocolInfo& protocol = *layer.protocol;
-  const auto [first, is_new] = totals_of_protocol_.emplace(protocol.name, totals_);
+  const auto [first, is_new] = first_totals_.emplace(layer.instance, totals_);
   if (total_slots_.size() <= layer.id.index()) total_slots_.resize(layer.id.index() + 1);
   for (std::size_t i = 0; i < protocol.totals.size(); ++i) {
     total_slots_[layer.id.index()].push_back(first->second + i);
     if (!is_new) continue;
     const Total& total = protocol.totals[i];
-    std::string name(total.name);
-    if (metric(name) != metrics_.size()) name = protocol.name + "." + name;
-    add_metric({name, MetricInfo::Kind::total, ValueType::number, total.unit, totals_++, 0, total.says,
-                direction_of(total.better, total.harm), std::string(total.spanish), total.harm,
-                std::string(total.mark), "", total.role, total.amount});
+    const auto [name, is_first] = total_names_.try_emplace({protocol.name, i}, total.name);
+    if (is_first && metric(total.name) != metrics_.size()) name->second = protocol.name + "." + name->second;
+    MetricInfo info{name->second, MetricInfo::Kind::total, ValueType::number, total.unit, totals_++, 0, total.says,
+                    direction_of(total.better, total.harm), std::string(total.spanish), total.harm,
+                    std::string(total.mark), "", total.role, total.amount, "", layer.instance};
+    info.is_maximum = protocol.tag != nullptr && protocol.first_holding_total <= i && (i - protocol.first_holding_total) % kHoldingTotals == std::to_underlying(HoldingTotal::most);
+    if (is_first) add_metric(std::move(info));
+    else cover_total(metric(name->second), std::move(info));
   }
 }
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -59,6 +60,16 @@ struct MetricInfo {
   MetricRole role = MetricRole::none;
   /// As in Total::amount. May be empty.
   Text amount{};
+  /// If several systems have this metric, each gets its own, named "NAME-in-SYSTEM". Otherwise empty.
+  std::string system{};
+  /// Of a property or a total: as in LayerEntry.
+  LayerId instance = kNoLayer;
+  /// Of a tally or a finding of one system: a position in HistoryInfo::parts.
+  std::optional<std::size_t> part{};
+  /// The plain name then covers all of these metrics. Reports leave it out.
+  std::vector<std::size_t> covered{};
+  /// A total that covers others is their maximum, not their sum.
+  bool is_maximum = false;
 
   static constexpr std::size_t kEveryOperation = ~std::size_t{0};
   /// Has statistics (p99 …), no single value.
@@ -77,6 +88,13 @@ struct HistoryInfo {
   HistoryKind declared{};
   /// By position in `operations`: as in Operation::in_kind.
   std::vector<std::uint8_t> in_kind{};
+  /// The operations of one system. Checkers judge each part alone.
+  struct Part {
+    /// As in LayerEntry::history_system.
+    std::string system;
+    NodeRanges nodes{};
+  };
+  std::vector<Part> parts{};
 };
 
 /// What follows a property's Spanish name where it stands for how long it held.
@@ -94,6 +112,10 @@ struct PropertyInfo {
   std::string spanish{};
   Harm harm = Harm::by_name;
   MetricRole role = MetricRole::none;
+  /// The name in the protocol.
+  std::string declared_name{};
+  /// As in LayerEntry. kNoLayer: it covers the properties of several systems.
+  LayerId instance = kNoLayer;
 };
 
 inline constexpr Text kFalseSuspicionsHelp{
@@ -105,6 +127,21 @@ struct LayerEntry {
   /// The name in the scenario: `as`, or the protocol's own.
   std::string name;
   std::shared_ptr<const ProtocolInfo> protocol;
+  /// The first layer of the same protocol in the same system. Default: the protocol's first layer.
+  LayerId instance = kNoLayer;
+  /// Group::system. May be empty.
+  std::string system{};
+  /// Names the system whose history the layer's operations belong to.
+  std::string history_system{};
+};
+
+/// All layers of one protocol in one system.
+struct ProtocolInstance {
+  const ProtocolInfo* protocol = nullptr;
+  LayerId first;
+  /// Its system, or else its first group.
+  std::string name;
+  NodeRanges nodes{};
 };
 
 struct GroupEntry {
@@ -154,6 +191,8 @@ class Vocabulary {
     std::size_t history = 0;
     /// By position in ProtocolInfo::operations.
     std::vector<std::size_t> operations;
+    /// A position in HistoryInfo::parts.
+    std::size_t part = 0;
   };
   /// How many measures there are: first those of the network, then those of layers. Layers of one name share.
   std::size_t measures() const { return measures_; }
@@ -163,7 +202,7 @@ class Vocabulary {
   }
   /// Whether one of the nodes can add a value to that measure or latency.
   bool is_measured_at(const MetricInfo& metric, const NodeSet& nodes) const;
-  /// How many totals there are. Layers of one protocol share theirs.
+  /// How many totals there are. Layers of one instance share theirs.
   std::size_t totals() const { return totals_; }
   /// Which of them is number `total` of the layer. Requires that the layer's protocol declares it.
   std::size_t total_of(LayerId layer, std::uint8_t total) const { return total_slots_[layer.index()][total]; }
@@ -171,12 +210,23 @@ class Vocabulary {
   const ObservationInfo* observation(FieldRef field) const;
   /// Null for a layer without a history.
   const LayerHistory* history_of(LayerId layer) const;
-  /// The first layer of the same name. Such layers form one system, whatever their groups.
+  /// Requires a layer that was added.
+  const ProtocolInstance& instance_of(LayerId layer) const { return instances_.at(layer_instances_[layer.index()]); }
+  /// The first layer of the same name and instance.
   LayerId first_namesake(LayerId layer) const { return namesakes_[layer.index()]; }
 
  private:
+  void add_to_instance(LayerEntry& layer, const std::string& group, NodeRange nodes);
   void add_property(PropertyInfo property);
-  void add_history(const LayerEntry& layer);
+  std::size_t add_property_metrics(PropertyInfo property);
+  void cover_property(std::size_t known, PropertyInfo next);
+  void add_history(const LayerEntry& layer, NodeRange nodes);
+  void add_part_metrics(std::size_t history, std::size_t part);
+  void cover_total(std::size_t known, MetricInfo next);
+  /// The name of the instance, made unique for the metric `name`.
+  std::string system_name(const std::string& name, LayerId instance) const;
+  /// Gives `count` metrics from `first` on the names of one system, and frees their plain names.
+  void rename_for_system(std::size_t first, std::size_t count, const std::string& system);
   void add_kind(const std::string& kind, const std::string& spanish);
   void add_measures(const LayerEntry& layer);
   std::size_t add_measure(std::string_view owner, const Measure& measure);
@@ -202,9 +252,14 @@ class Vocabulary {
   std::size_t totals_ = 0;
   /// By layer and position.
   std::vector<std::vector<std::size_t>> total_slots_;
-  /// Slot of the first total of a protocol, by its name.
-  std::map<std::string, std::size_t, std::less<>> totals_of_protocol_;
-  std::map<std::string, LayerId> first_layers_;
+  /// The slot of the first total, by instance.
+  std::map<LayerId, std::size_t> first_totals_;
+  /// The name of a total's metric, by protocol and position.
+  std::map<std::pair<std::string, std::size_t>, std::string> total_names_;
+  std::map<std::pair<std::string, LayerId>, LayerId> first_layers_;
+  std::map<LayerId, ProtocolInstance> instances_;
+  /// By layer.
+  std::vector<LayerId> layer_instances_;
   /// By layer.
   std::vector<LayerId> namesakes_;
 };

@@ -69,7 +69,7 @@ class Context : public causes::CauseContext {
   /// This protocol's own random stream at this node.
   Stream& random();
 
-  /// All nodes that serve this protocol's first port, this node among them, ascending.
+  /// All nodes of this system that serve this protocol's first port, this node among them, ascending.
   Peers peers() const { return Peers(frame_->stacks->peers(frame_->layer, 0)); }
   /// All nodes that serve the port `Port`, one of Serves or Calls.
   template <class Port>

@@ -139,6 +139,8 @@ struct FieldInfo {
   /// The port of a target or a next hop. Otherwise empty.
   std::string_view port;
   bool awaits_answer = false;
+  /// See FieldRefinement::tells_systems_apart().
+  bool tells_systems_apart = false;
   /// A label that is a whole number or a percentage: "2" or "25%".
   bool is_count_or_share = false;
   /// A `double`. It is stored like a proportion, but written as a plain number.
@@ -217,6 +219,8 @@ class FieldRefinement {
   }
   /// Each of the nodes must run this protocol too.
   FieldRefinement& names_peers() { return info_->node_use = NodeUse::peer, *this; }
+  /// Layers with different words here, or with disjoint sets of nodes, belong to separate systems.
+  FieldRefinement& tells_systems_apart() { return info_->tells_systems_apart = true, *this; }
   /// At least one of the nodes must run this protocol.
   FieldRefinement& filters_peers() { return info_->node_use = NodeUse::filter, *this; }
   /// A timeout that must exceed a round trip to the protocol's targets or peers. 0 means no timeout.

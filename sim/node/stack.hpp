@@ -48,6 +48,8 @@ struct LayerWiring {
   std::vector<std::vector<Route>> hearers;
   /// Ports on which this layer may send: the served ones, then the called ones.
   std::vector<PortId> ports;
+  /// For each of them, a position in Wiring::peers. Empty if the scenario has one system.
+  std::vector<std::size_t> peer_lists;
   /// Hashes of (port name, message name) for each message it receives, of its timers, of its commands
   /// and of its marks: what the fingerprint takes instead of numbers. 0 for a mark that it leaves out.
   std::vector<std::uint64_t> message_hashes, timer_hashes, command_hashes, mark_hashes;
@@ -77,7 +79,7 @@ struct Wiring {
   std::vector<LayerWiring> layers;
   std::vector<std::string> ports;
   std::vector<std::uint64_t> port_hashes;
-  /// By PortId: the nodes that serve it, ascending.
+  /// By PortId: the nodes that serve it, ascending. The lists of single systems follow.
   std::vector<std::vector<NodeId>> peers;
 };
 
@@ -128,7 +130,8 @@ class Stacks {
 
   /// Nodes that serve the layer's port number `slot`, the asking node included.
   std::span<const NodeId> peers(LayerId layer, std::size_t slot) const {
-    return wiring_->peers[wiring(layer).ports[slot].index()];
+    const LayerWiring& wired = wiring(layer);
+    return wiring_->peers[wired.peer_lists.empty() ? wired.ports[slot].index() : wired.peer_lists[slot]];
   }
 
  private:

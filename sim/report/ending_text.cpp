@@ -49,6 +49,13 @@ const MetricInfo* declaration_of(const batch::MeasureEntry& entry, const Bluepri
   return metric < vocabulary.metrics().size() ? &vocabulary.metrics()[metric] : nullptr;
 }
 
+/// Adds the system, if several have the measure.
+UserText with_system(const UserText& text, const batch::MeasureEntry& entry, const Blueprint& blueprint) {
+  constexpr Text kInSystem{"{0} in {1}", "{0} en {1}"};
+  const MetricInfo* const metric = declaration_of(entry, blueprint);
+  return text.empty() || metric == nullptr || metric->system.empty() ? text : say(kInSystem, text, metric->system);
+}
+
 }  // namespace
 
 const batch::MeasureEntry* leading_state(const RunEnding& ending) {
@@ -68,9 +75,9 @@ UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, c
     return say(kAmountLasted, plain_name(entry), value);
   if (const MetricInfo* const metric = declaration_of(entry, blueprint);
       metric != nullptr && !metric->amount.empty())
-    return say(metric->amount, value);
+    return with_system(say(metric->amount, value), entry, blueprint);
   for (const auto& [role, sentence] : kAmountsByRole)
-    if (entry.meaning.role == role) return say(sentence, value);
+    if (entry.meaning.role == role) return with_system(say(sentence, value), entry, blueprint);
   return say(kAmountPlain, heading_of(entry), value);
 }
 
@@ -88,6 +95,7 @@ UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint) {
     text = say(main.declared.says, measured_text(entry, *main.value, blueprint));
   else if (*main.value > 0 || entry.meaning.kind == batch::MeasureKind::state_time)
     text = say(main.declared.says, both(to_three_digits(Duration{*main.value})));
+  text = with_system(text, entry, blueprint);
   if (main.still_holds && !text.empty()) text = say(kMainUntilEnd, text);
   return main.beside ? joined(text, "; ", amount_text(ending, *main.beside, blueprint)) : text;
 }

@@ -8,6 +8,10 @@ namespace {
 
 constexpr std::size_t kMostDoubleHolds = 1000;
 
+std::uint64_t kind_of_things(const RunState& run, LayerId layer, std::uint8_t holding) {
+  return combine(run.judge.plan().vocabulary->first_namesake(layer).value, holding);
+}
+
 /// Moves one of the totals that belong to a holding.
 void move(RunState& run, LayerId layer, std::uint8_t holding, HoldingTotal total, std::int64_t by) {
   const ProtocolInfo& protocol = *run.blueprint->protocols[layer.index()];
@@ -17,7 +21,7 @@ void move(RunState& run, LayerId layer, std::uint8_t holding, HoldingTotal total
 }  // namespace
 
 void Holdings::hold(RunState& run, NodeId node, LayerId layer, std::uint8_t holding, std::int64_t key) {
-  const std::uint64_t kind = combine(run.layer(layer).name_hash, holding);
+  const std::uint64_t kind = kind_of_things(run, layer, holding);
   const Held held{layer, holding, {kind, key}};
   if (!held_[node].insert(held).second) return;
   const bool was_known = holders_.contains(held.thing);
@@ -40,7 +44,7 @@ void Holdings::hold(RunState& run, NodeId node, LayerId layer, std::uint8_t hold
 }
 
 void Holdings::let_go(RunState& run, NodeId node, LayerId layer, std::uint8_t holding, std::int64_t key) {
-  const Held held{layer, holding, {combine(run.layer(layer).name_hash, holding), key}};
+  const Held held{layer, holding, {kind_of_things(run, layer, holding), key}};
   const auto of_node = held_.find(node);
   INVARIANT(of_node != held_.end() && of_node->second.erase(held) == 1,
             Text{"a thing is let go by a node that does not hold it", "un nodo suelta algo que no tiene"});

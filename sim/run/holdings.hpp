@@ -34,7 +34,7 @@ class Holdings {
   const std::vector<DoubleHold>& double_holds() const { return double_holds_; }
 
  private:
-  /// The protocol's name in the scenario and the holding's place in its list, as a hash; and the thing's key.
+  /// The layer's name, its system and the holding's place in its list, as a hash; and the thing's key.
   using Thing = std::pair<std::uint64_t, std::int64_t>;
   struct Held {
     LayerId layer;

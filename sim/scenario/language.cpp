@@ -140,6 +140,7 @@ constexpr std::array kGroup = {
             K::node,
             {"a split that does not name these nodes puts them on that node's side",
              "una partición que no nombra estos nodos los deja en el lado de ese nodo"}},
+    KeyInfo{"system", K::name, {"separates two clusters of one protocol: only nodes of the same system are peers", "separa dos clústeres de un mismo protocolo: solo son pares los nodos del mismo sistema"}},
     KeyInfo{"zone",
             K::name,
             {"their zone: \"zone east\" is a node set", "su zona: \"zone east\" es un conjunto de nodos"}}

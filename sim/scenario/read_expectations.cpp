@@ -10,7 +10,9 @@
 #include "sim/scenario/title.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <span>
 
 namespace netsplit {
 namespace {
@@ -231,16 +233,25 @@ void read_expectations(Reading& reading, const Spot& expectations) {
 }
 
 void add_invariants(Scenario& scenario) {
+  const std::size_t written = scenario.expectations.size();
+  std::map<std::string, std::set<LayerId>> instances;
+  for (const Group& group : scenario.groups)
+    for (const StackEntry& layer : group.stack)
+      if (layer.protocol != nullptr) instances[layer.protocol->name].insert(layer.instance);
+  std::set<std::pair<std::string, LayerId>> seen;
   for (const Group& group : scenario.groups)
     for (const StackEntry& layer : group.stack) {
-      if (layer.protocol == nullptr) continue;
+      if (layer.protocol == nullptr || !seen.emplace(layer.protocol->name, layer.instance).second) continue;
       for (const Invariant& invariant : layer.protocol->invariants) {
-        if (std::ranges::count(scenario.expectations, invariant.name, &ExpectationSpec::name) != 0) continue;
+        if (std::ranges::contains(std::span(scenario.expectations).first(written), invariant.name, &ExpectationSpec::name)) continue;
         ExpectationSpec& spec = scenario.expectations.emplace_back();
         spec.mode = invariant.checker.empty() ? Mode::never : Mode::finally;
         spec.name = invariant.name;
         spec.says = {std::string(invariant.says.en), std::string(invariant.says.es)};
         spec.claim = std::string(invariant.checker.empty() ? invariant.never : invariant.checker);
+        if (instances[layer.protocol->name].size() > 1)
+          spec.says = joined(both(group.system.empty() ? group.name : group.system), ": ", spec.says);
+        spec.instance = layer.instance;
         spec.points = 0;
         spec.whatever_faults_did = spec.is_invariant = true;
       }

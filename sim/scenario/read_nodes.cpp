@@ -5,6 +5,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/sentences.hpp"
+#include "sim/scenario/systems.hpp"
 
 #include <algorithm>
 #include <utility>
@@ -165,6 +166,10 @@ Group read_group(Reading& reading, const Spot& spot, const ObjectReader& object)
     if (!group.zone.empty() && reading.check_name(*zone, group.zone, false))
       reading.names.add_zone(group.zone, nodes);
   }
+  if (const auto system = object.find("system")) {
+    group.system = reading.read_text(*system).value_or("");
+    if (!group.system.empty()) reading.check_name(*system, group.system, false);
+  }
   if (const auto roles = object.find("roles")) group.roles = read_roles(reading, *roles);
   for (const std::string& role : group.roles) reading.names.add_role(role, nodes);
   if (const auto hosts = object.find("host")) {
@@ -242,6 +247,7 @@ void read_groups(Reading& reading, const Spot& nodes) {
     if (const auto stack = objects[i].find("stack")) read_stack(reading, groups[i], *stack, layers);
     warn_of_order(reading, groups[i], spots[i]);
   }
+  if (reading.names_known && reading.stacks_known) find_systems(reading.scenario);
 }
 
 }  // namespace netsplit

@@ -37,6 +37,8 @@ struct StackEntry {
   std::string name;
   FieldValues parameters;
   Place place;
+  /// The first layer of the same protocol in the same system. Declarations of a protocol mean one instance.
+  LayerId instance = kNoLayer;
 };
 
 /// Processor time that a message costs the node that sends it, and the one that receives it.
@@ -69,6 +71,8 @@ struct Group {
   /// A position in CostSpec::sizes. Nothing: one core, at the price of CostSpec::node_hour.
   std::optional<std::size_t> size{};
   Scalability scalability{};
+  /// Only nodes of the same system are peers. The groups without a name form one system.
+  std::string system{};
 
   NodeRange nodes() const { return {first, count}; }
 };

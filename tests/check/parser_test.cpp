@@ -357,8 +357,8 @@ TEST_CASE("a name beside a field that holds a word is that word") {
 
 TEST_CASE("a property's claim means its own protocol's field where two have the name") {
   const auto vocabulary = make_vocabulary();
-  const ProtocolInfo* phi = vocabulary->groups()[2].layers[0].protocol.get();
-  REQUIRE(phi->name == "phi-accrual");
+  const ProtocolInstance* phi = &vocabulary->instance_of(vocabulary->groups()[2].layers[0].id);
+  REQUIRE(phi->protocol->name == "phi-accrual");
   const auto claim = parse_claim("all of all: suspects == {}", *vocabulary, phi);
   REQUIRE(claim);
 }

@@ -83,6 +83,6 @@ constexpr HistoryMetric kRequestMetrics[] = {
 }  // namespace
 
 namespace histories {
-HistoryKind request_history() { return {"request", kRequestCalls, kRequestMetrics, true}; }
+HistoryKind request_history() { return {"request", kRequestCalls, kRequestMetrics, true, MetricRole::none, true}; }
 }  // namespace histories
 }  // namespace netsplit

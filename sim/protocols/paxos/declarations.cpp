@@ -68,7 +68,8 @@ void Paxos::Config::fields(Fields<Config>& f) {
   f("acceptors", &Config::acceptors,
     {"the acceptors; default: all nodes with this protocol",
      "los aceptadores; por defecto, todos los nodos con este protocolo"})
-      .names_peers();
+      .names_peers()
+      .tells_systems_apart();
   f("retry", &Config::retry,
     {"a proposer starts a new ballot after this time", "un proponente abre otra ronda pasado este tiempo"})
       .at_least(std::chrono::milliseconds{1})

@@ -170,6 +170,7 @@ void Raft::Config::fields(Fields<Config>& f) {
     {"the first voters; default: all servers but the learners",
      "los primeros votantes; por defecto, todos los servidores salvo los aprendices"})
       .names_peers()
+      .tells_systems_apart()
       .synonyms("members, initial-cluster");
   f("learners", &Config::learners, {"the first members without a vote", "los primeros miembros sin voto"})
       .names_peers();

@@ -21,16 +21,14 @@ bool is_main_source(const MeasureSource& source, const LayerEntry& layer, const 
   const MainResult& result = *protocol.main_result;
   const MetricInfo& metric = vocabulary.metrics()[source.of];
   if (result.kind == MainResult::Kind::total)
-    return metric.kind == MetricInfo::Kind::total &&
+    return metric.kind == MetricInfo::Kind::total && metric.covered.empty() &&
            metric.of == vocabulary.total_of(layer.id, position_named(protocol.totals, result.of));
   if (result.kind == MainResult::Kind::p99)
     return metric.kind == MetricInfo::Kind::measure && source.statistic == Statistic::p99 &&
            metric.of == vocabulary.measure_of(layer.id, position_named(protocol.measures, result.of));
   if (metric.kind != MetricInfo::Kind::property_seconds) return false;
-  // The vocabulary adds the protocol's name if another metric has the property's.
   const PropertyInfo& property = vocabulary.properties()[metric.of];
-  return property.home == &protocol &&
-         (property.name == result.of || property.name == fmt::format("{}.{}", protocol.name, result.of));
+  return property.instance == layer.instance && property.declared_name == result.of;
 }
 
 MeasureSource spread_source(const LayerEntry& first, const Vocabulary& vocabulary) {
@@ -52,7 +50,7 @@ MeasureSource spread_source(const LayerEntry& first, const Vocabulary& vocabular
                   {.kind = MeasureKind::time_until, .main = result.better}};
   for (const GroupEntry& group : vocabulary.groups())
     for (const LayerEntry& layer : group.layers) {
-      if (layer.name != first.name || layer.protocol != first.protocol) continue;
+      if (layer.name != first.name || layer.instance != first.instance) continue;
       source.marks.push_back({layer.id, position_named(protocol.marks, result.of)});
       source.fields.emplace_back(group.nodes,
                                  FieldRef{layer.id, position_named(protocol.observations, result.field)});

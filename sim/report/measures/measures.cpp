@@ -86,6 +86,7 @@ MeasureMeaning meaning_of(const MetricInfo& metric, const Vocabulary& vocabulary
   if (metric.type == ValueType::flag && metric.role != MetricRole::none)
     return {MeasureKind::state, metric.name, "", metric.role};
   return {.kind = metric.is_distribution() ? MeasureKind::statistic : MeasureKind::amount,
+          .subject = metric.system,
           .role = metric.role};
 }
 
@@ -180,18 +181,6 @@ std::int64_t long_waiting_requests(const Simulation& simulation) {
   return count;
 }
 
-/// The values of a distribution that has some: what protocols measured, or what operations tell.
-Distribution counts_of(const MeasureSource& source, const Simulation& simulation) {
-  const Measured& measured = simulation.judge().measured();
-  const Expectations& plan = *simulation.blueprint().expectations;
-  const MetricInfo& metric = plan.vocabulary->metrics()[source.of];
-  if (metric.kind == MetricInfo::Kind::measure) return measured.measure(metric.of);
-  Distribution values;
-  const HistoryView view(measured.operations(), metric.of, plan.measure_from);
-  for (const std::int64_t value : plan.vocabulary->declared(metric).measure(view)) values.add(value);
-  return values;
-}
-
 }  // namespace
 
 const MeasureEntry* with_role(std::span<const MeasureEntry> measures, MetricRole role) {
@@ -211,7 +200,9 @@ const MeasureEntry* sibling_of(std::span<const MeasureEntry> measures, const Mea
 
 UserText heading_of(const MeasureEntry& entry) {
   if (entry.name == kFalseSuspicions) return {"false suspicions", entry.spanish};
-  std::string name = entry.meaning.role == MetricRole::lost_writes ? "confirmed writes lost" : entry.name;
+  std::string name = entry.name;
+  if (entry.meaning.role == MetricRole::lost_writes)
+    name = "confirmed writes lost" + (entry.meaning.subject.empty() ? "" : " in " + entry.meaning.subject);
   const auto open = name.find('(');
   if (open != std::string::npos && name.back() == ')')
     name = name.substr(open + 1, name.size() - open - 2) + " " + name.substr(0, open);
@@ -278,9 +269,11 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
     // Older results files lack these metrics, and their batches must still continue.
     const bool is_recent = metric.name == "cost.hourly" || metric.kind == MetricInfo::Kind::not_ok;
     const bool is_slow = metric.at_end_only() && metric.role == MetricRole::none;
-    if ((is_slow || is_recent) && !is_asked()) continue;
+    const bool covers_systems = !metric.covered.empty();
+    if ((is_slow || is_recent || covers_systems) && !is_asked()) continue;
     const Better better = direction(metric, plan);
-    const MeasureMeaning meaning = meaning_of(metric, *plan.vocabulary);
+    // The harm of each system has its own measure.
+    const MeasureMeaning meaning = covers_systems ? MeasureMeaning{} : meaning_of(metric, *plan.vocabulary);
     if (!metric.is_distribution()) {
       const bool always_known =
           metric.kind != MetricInfo::Kind::property && metric.kind != MetricInfo::Kind::property_after &&
@@ -290,7 +283,7 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
                          {},
                          Statistic::mean,
                          {metric.name, metric.type, metric.unit, always_known, better, owned(metric.help),
-                          metric.spanish, metric.harm, meaning}});
+                          metric.spanish, covers_systems ? Harm::none : metric.harm, meaning}});
       continue;
     }
     const bool is_of_network = metric.kind == MetricInfo::Kind::measure &&
@@ -341,7 +334,7 @@ std::optional<std::int64_t> measure(const MeasureSource& source, const Simulatio
       const auto whole = measured.statistic(source.of, source.statistic);
       const std::int64_t parts = parts_of(source.entry);
       if (!whole || parts == 1) return whole;
-      const double mean = counts_of(source, simulation).exact_mean();
+      const double mean = measured.distribution(source.of).exact_mean();
       return std::llround(mean * static_cast<double>(parts));
     }
     case MeasureSource::Kind::spread: return measure_spread(source, simulation);

@@ -41,7 +41,7 @@ enum class MeasureKind : std::uint8_t {
 /// What the declarations say about a measure. Results files store it.
 struct MeasureMeaning {
   MeasureKind kind = MeasureKind::amount;
-  /// The name of its property, history, group or role of nodes. Otherwise empty.
+  /// The name of its property, history, group or role of nodes. Of an amount: as MetricInfo::system.
   std::string subject{};
   /// Empty unless it covers only one operation of its history.
   std::string operation{};

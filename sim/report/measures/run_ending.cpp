@@ -25,22 +25,29 @@ const RunEnding::Amount* amount_with(MetricRole role, const std::vector<RunEndin
 
 /// The missing writes include the discarded ones, so they are a further harm only if they are more.
 void drop_repeated_writes(RunEnding& ending) {
-  const auto* const lost = amount_with(MetricRole::lost_writes, ending.harms, ending);
-  const auto* const missing = amount_with(MetricRole::missing_writes, ending.harms, ending);
-  if (lost != nullptr && missing != nullptr && missing->value <= lost->value)
-    std::erase(ending.harms, RunEnding::Amount(*missing));
+  const std::vector<RunEnding::Amount> all = ending.harms;
+  std::erase_if(ending.harms, [&](const RunEnding::Amount& missing) {
+    const batch::MeasureMeaning& meaning = ending.entry(missing).meaning;
+    return meaning.role == MetricRole::missing_writes && std::ranges::any_of(all, [&](const RunEnding::Amount& lost) {
+      const batch::MeasureMeaning& of_lost = ending.entry(lost).meaning;
+      return of_lost.role == MetricRole::lost_writes && of_lost.subject == meaning.subject && missing.value <= lost.value;
+    });
+  });
 }
 
-/// A second primary that is paused or fenced keeps its role, but clients get nothing acknowledged by it.
+/// A second primary that is paused or fenced keeps its role. It does no harm if no replaced primary
+/// acknowledges a write, and no write is gone.
 void drop_idle_primary(const EndingReader::Values& values, RunEnding& ending) {
-  if (ending.requests.ok == 0 || !ending.has_harm(MetricRole::second_writer)) return;
+  if (ending.requests.ok == 0 || ending.has_harm(MetricRole::lost_writes) || ending.has_harm(MetricRole::missing_writes)) return;
+  bool is_measured = false;
   for (std::uint32_t m = 0; m < ending.measures->size(); ++m) {
     const batch::MeasureMeaning& meaning = (*ending.measures)[m].meaning;
-    if (meaning.role == MetricRole::second_writer && meaning.is(batch::MeasureKind::amount) && values(m) == 0)
-      std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) {
-        return ending.entry(harm).meaning.role == meaning.role;
-      });
+    if (meaning.role != MetricRole::second_writer || !meaning.is(batch::MeasureKind::amount)) continue;
+    if (values(m) != 0) return;
+    is_measured = true;
   }
+  if (is_measured)
+    std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) { return ending.entry(harm).meaning.role == MetricRole::second_writer; });
 }
 
 /// A history has a declined request as failed, because it had no effect. Its client got a regular answer.

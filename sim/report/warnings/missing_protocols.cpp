@@ -100,13 +100,14 @@ Problem warning_of_layer(const Blueprint& blueprint, const Group& group, const S
 }
 
 void advise_counterparts(const Blueprint& blueprint, Problems& problems) {
-  std::map<std::string_view, Layers> by_protocol;
+  // By system and protocol.
+  std::map<std::pair<std::string_view, std::string_view>, Layers> by_protocol;
   for (const Group& group : blueprint.scenario.groups)
     for (const StackEntry& entry : group.stack)
-      by_protocol[entry.protocol->name].emplace_back(&group, &entry);
+      by_protocol[{group.system, entry.protocol->name}].emplace_back(&group, &entry);
   for (const auto& [name, layers] : by_protocol)
     for (const Need& need : layers.front().second->protocol->needs) {
-      const auto others = by_protocol.find(need.protocol);
+      const auto others = by_protocol.find({name.first, need.protocol});
       check_need(blueprint, need, layers, others == by_protocol.end() ? Layers{} : others->second, problems);
     }
 }

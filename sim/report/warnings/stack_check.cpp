@@ -174,7 +174,7 @@ std::optional<Mismatch> StackCheck::wrong_order(const Group& group, const StackE
 
 std::optional<Mismatch> StackCheck::other_provider(const Group& group, const StackEntry& entry,
                                                    const std::string& service) const {
-  const Group& first = *running(entry.protocol->name).front();
+  const Group& first = **std::ranges::find(running(entry.protocol->name), group.system, &Group::system);
   const auto twin = std::ranges::find(first.stack, entry.name, &StackEntry::name);
   if (twin == first.stack.end()) return {};
   const StackEntry *own = provider_below(group, entry, service),
@@ -374,11 +374,7 @@ UserText StackCheck::how_to_serve(std::string_view port, const Group& group) {
 }
 
 Surroundings StackCheck::surroundings(const Group& group, const ProtocolInfo& protocol) const {
-  Surroundings around = surroundings_of(scenario_, protocol);
-  around.deployment = &deployment_;
-  around.first = group.first;
-  around.count = group.count;
-  return around;
+  return surroundings_of(scenario_, group, protocol, deployment_);
 }
 
 }  // namespace netsplit

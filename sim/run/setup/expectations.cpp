@@ -3,6 +3,7 @@
 #include "sim/base/say.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/reader.hpp"
+#include "sim/scenario/systems.hpp"
 
 namespace netsplit {
 namespace {
@@ -11,14 +12,42 @@ constexpr Text kNeverThatMany{"this is never true: it asks for {0} nodes, and th
                               "esto nunca se cumple: pide {0} nodos, y hay {1}"};
 constexpr Text kShareOfNodesHint{"write a share as {}%", "escriba una proporción como {}%"};
 
+/// Names the system in which a group's operations take place, for each kind of history.
+class HistorySystems {
+ public:
+  explicit HistorySystems(const Scenario& scenario) : scenario_(scenario) {}
+
+  /// Group::system if that name is unique, and otherwise the name of the system's first group.
+  std::string name(const Group& group, const std::string& history) {
+    if (history.empty() || scenario_.groups.size() == 1) return {};
+    const auto [firsts, is_new] = firsts_.try_emplace(history);
+    if (is_new) {
+      const std::vector<HistoryKind> kinds = history_kinds();
+      const auto kind = std::ranges::find(kinds, history, &HistoryKind::name);
+      firsts->second = groups_sharing_history(scenario_, kind == kinds.end() ? HistoryKind{history} : *kind);
+    }
+    const std::size_t first = firsts->second[static_cast<std::size_t>(&group - scenario_.groups.data())];
+    const std::string& system = scenario_.groups[first].system;
+    const bool has_system = !system.empty() && owners_.try_emplace({history, system}, first).first->second == first &&
+                            !std::ranges::contains(scenario_.groups, system, &Group::name);
+    return has_system ? system : scenario_.groups[first].name;
+  }
+
+ private:
+  const Scenario& scenario_;
+  std::map<std::string, std::vector<std::size_t>> firsts_;
+  std::map<std::pair<std::string, std::string>, std::size_t> owners_;
+};
+
 /// Numbers the layers as wire() does: group by group, from the bottom up.
 std::shared_ptr<const Vocabulary> vocabulary_of(const Scenario& scenario, std::uint64_t seed) {
   auto vocabulary = std::make_shared<Vocabulary>(node_names(scenario), seed);
   std::uint16_t layer = 0;
+  HistorySystems systems(scenario);
   for (const Group& group : scenario.groups) {
     std::vector<LayerEntry> layers;
     for (const StackEntry& entry : group.stack)
-      layers.push_back({LayerId{layer++}, entry.name, entry.protocol});
+      layers.push_back({LayerId{layer++}, entry.name, entry.protocol, entry.instance, group.system, systems.name(group, entry.protocol->history)});
     vocabulary->add_group(group.name, {group.first, group.count}, std::move(layers));
   }
   for (const Step& step : scenario.timeline) vocabulary->add_fault(step.name);

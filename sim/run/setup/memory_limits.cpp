@@ -39,7 +39,15 @@ bool ScenarioDeployment::serves(NodeId node, std::string_view port) const {
 std::vector<NodeId> ScenarioDeployment::groups() const {
   std::vector<NodeId> firsts;
   firsts.reserve(scenario_.groups.size());
-  for (const Group& group : scenario_.groups) firsts.push_back(group.first);
+  std::set<std::string_view> own_protocols, rivals;
+  for (const Group& group : scenario_.groups)
+    for (const StackEntry& entry : group.stack)
+      if (group.system == system_) own_protocols.insert(entry.protocol->name);
+  for (const Group& group : scenario_.groups)
+    for (const StackEntry& entry : group.stack)
+      if (group.system != system_ && own_protocols.contains(entry.protocol->name)) rivals.insert(group.system);
+  for (const Group& group : scenario_.groups)
+    if (!rivals.contains(group.system)) firsts.push_back(group.first);
   return firsts;
 }
 
@@ -85,11 +93,12 @@ const Group& ScenarioDeployment::group_of(NodeId node) const {
   });
 }
 
-Surroundings surroundings_of(const Scenario& scenario, const ProtocolInfo& protocol) {
+Surroundings surroundings_of(const Scenario& scenario, const Group& own, const ProtocolInfo& protocol, const ScenarioDeployment& deployment) {
+  deployment.look_from(own);
   const NetworkSpec& network = scenario.network;
-  Surroundings around{.has_distances = network.zones || network.topology || !network.links.empty()};
+  Surroundings around{.has_distances = network.zones || network.topology || !network.links.empty(), .deployment = &deployment, .first = own.first, .count = own.count};
   for (const Group& group : scenario.groups)
-    if (std::any_of(group.stack.begin(), group.stack.end(),
+    if (group.system == own.system && std::any_of(group.stack.begin(), group.stack.end(),
                     [&](const StackEntry& entry) { return entry.protocol->name == protocol.name; })) {
       around.nodes += group.count;
       around.at_start += group.absent ? 0 : group.count;
@@ -105,10 +114,7 @@ void refuse_layers(const Scenario& scenario, Problems& problems) {
       const ProtocolInfo& protocol = *entry.protocol;
       if (!protocol.memory && !protocol.refuse) continue;
       const auto one = protocol.make({scenario.seed, entry.name, group.first, 1, entry.parameters});
-      Surroundings around = surroundings_of(scenario, protocol);
-      around.deployment = &deployment;
-      around.first = group.first;
-      around.count = group.count;
+      const Surroundings around = surroundings_of(scenario, group, protocol, deployment);
       const auto add = [&](UserText message, UserText hint) {
         problems.add({.file = scenario.file,
                       .place = entry.place,
@@ -120,7 +126,7 @@ void refuse_layers(const Scenario& scenario, Problems& problems) {
       if (protocol.refuse)
         for (const UserText& why : protocol.refuse(one->config(0), around))
           add(say(kRefused, entry.name, group.name, why), {});
-      if (!protocol.memory || !seen.insert(entry.name).second) continue;
+      if (!protocol.memory || !seen.insert(group.system + "/" + entry.name).second) continue;
       const std::uint64_t bytes = protocol.memory(one->config(0), around);
       if (bytes <= kMostProtocolMemory) continue;
       const std::uint32_t most = most_that_fit(protocol, one->config(0), around.nodes);

@@ -20,6 +20,9 @@ class ScenarioDeployment final : public Deployment {
  public:
   explicit ScenarioDeployment(const Scenario& scenario) : scenario_(scenario) {}
 
+  /// From now on, groups() leaves out the other systems that share a protocol with this group's system.
+  void look_from(const Group& group) const { system_ = group.system; }
+
   bool serves(NodeId node, std::string_view port) const override;
   const std::string& name(NodeId node) const override { return scenario_.node_names[node.index()]; }
   const std::vector<std::string>& hosts(NodeId node) const override { return group_of(node).hosts; }
@@ -39,12 +42,13 @@ class ScenarioDeployment final : public Deployment {
   const Group& group_of(NodeId node) const;
 
   const Scenario& scenario_;
+  mutable std::string_view system_;
   mutable std::map<std::pair<NodeId, std::size_t>, std::unique_ptr<Population>> made_;
   mutable std::map<NodeId, std::vector<Layer>> layers_;
 };
 
-/// Counts the nodes that have the protocol in their stack.
-Surroundings surroundings_of(const Scenario& scenario, const ProtocolInfo& protocol);
+/// Describes the place of a layer of `own`. Counts the nodes of its system that have the protocol.
+Surroundings surroundings_of(const Scenario& scenario, const Group& own, const ProtocolInfo& protocol, const ScenarioDeployment& deployment);
 
 /// Adds an error for each layer whose parameters cannot work, and for each whose tables need more than
 /// kMostProtocolMemory. The second error gives the number of nodes that would fit.

@@ -1,6 +1,7 @@
 #include "sim/run/setup/wiring.hpp"
 
 #include <algorithm>
+#include <map>
 #include <string_view>
 
 #include "sim/base/fingerprint.hpp"
@@ -32,6 +33,7 @@ class Wirer {
     for (GroupWiring& group : wiring_.groups) group.ports.resize(wiring_.ports.size());
     for (const std::string& port : wiring_.ports) wiring_.port_hashes.push_back(hash_name(port));
     list_peers();
+    separate_peers();
     return std::move(wiring_);
   }
 
@@ -170,6 +172,31 @@ class Wirer {
       for (const GroupWiring& g : wiring_.groups)
         for (std::uint32_t i = 0; g.ports[p].layer != kNoLayer && i < g.count; ++i)
           wiring_.peers[p].push_back(NodeId{g.first.value + i});
+  }
+
+  /// A layer sees only its own system, unless no node there serves the port.
+  void separate_peers() {
+    if (std::ranges::all_of(scenario_.groups, [](const Group& group) { return group.system.empty(); })) return;
+    std::map<std::pair<std::string_view, PortId>, std::size_t> lists;
+    for (LayerWiring& layer : wiring_.layers) {
+      const std::string& system = scenario_.groups[layer.group.index()].system;
+      for (const PortId port : layer.ports) {
+        const auto [list, is_new] = lists.try_emplace({system, port}, port.index());
+        if (std::vector<NodeId> own = is_new ? servers_in(system, port) : std::vector<NodeId>{}; !own.empty()) {
+          list->second = wiring_.peers.size();
+          wiring_.peers.push_back(std::move(own));
+        }
+        layer.peer_lists.push_back(list->second);
+      }
+    }
+  }
+
+  std::vector<NodeId> servers_in(const std::string& system, PortId port) const {
+    NodeRanges nodes;
+    for (std::size_t g = 0; g < wiring_.groups.size(); ++g)
+      if (scenario_.groups[g].system == system && wiring_.groups[g].ports[port.index()].layer != kNoLayer)
+        nodes.push_back(scenario_.groups[g].nodes());
+    return nodes_of(nodes);
   }
 
   const Scenario& scenario_;
