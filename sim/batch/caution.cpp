@@ -2,6 +2,7 @@
 #include "sim/batch/stored_runs.hpp"
 
 #include <algorithm>
+#include <set>
 
 namespace netsplit::batch {
 namespace {
@@ -67,13 +68,21 @@ void add_constraints(const Prepared& prepared, const Store& store, std::size_t s
     std::erase_if(verdicts, [&](const StoredVerdict& v) { return v.run / seeds / each != scenario; });
     const bool can_hold =
         std::ranges::any_of(verdicts, [](const auto& v) { return v.entry.verdict == Verdict::held; });
+    std::set<std::size_t> tested_rows, held_seeds;
+    for (const StoredVerdict& verdict : verdicts) {
+      if (verdict.entry.verdict != Verdict::not_reached) tested_rows.insert(verdict.run / seeds % each);
+      if (verdict.entry.verdict == Verdict::held) held_seeds.insert(verdict.run % seeds);
+    }
     for (const StoredVerdict& verdict : verdicts) {
       const std::size_t row = verdict.run / seeds % each, seed = verdict.run % seeds;
       Caution& caution = cautions[row];
-      if (verdict.entry.verdict != Verdict::failed || seed >= caution.met_constraints.size() ||
+      // A seed may leave out a fault in all rows. That speaks against none of them.
+      const bool is_missed = verdict.entry.verdict == Verdict::not_reached && (!tested_rows.contains(row) || held_seeds.contains(seed));
+      if ((verdict.entry.verdict != Verdict::failed && !is_missed) || seed >= caution.met_constraints.size() ||
           e >= rows[row].expectations.size() ||
           !is_constraint(rows[row].expectations[e], prepared.scenarios[scenario]))
         continue;
+      if (!tested_rows.contains(row) && !caution.untested) caution.untested = e;
       if (can_hold) caution.met_constraints[seed] = 0;
       if (rows[row].expectations[e].meant_to_fail) continue;
       if (caution.unmet.empty() || caution.unmet.back().measure != e) caution.unmet.push_back({e, 0});

@@ -37,11 +37,13 @@ struct Caution {
   std::vector<std::optional<double>> ended_well, went_well;
   /// By seed: 1 if the run met all constraints that some run of the scenario met, otherwise 0.
   std::vector<std::optional<double>> met_constraints{};
-  /// The constraints that failed against the author's intention. `measure` is the expectation's position.
+  /// The constraints that failed or were not tested, against the author's intention. `measure` is the expectation's position.
   std::vector<BadEnd> unmet{};
   Contestant contestant{};
   /// Lost and missing writes are one kind.
   std::size_t kinds_of_harm = 0;
+  /// The position of the first constraint that none of its runs has tested.
+  std::optional<std::uint32_t> untested{};
 
   std::size_t bad_ends() const;
   bool has_harm(std::uint32_t measure) const;

@@ -16,6 +16,7 @@
 #include "sim/batch/sentences.hpp"
 #include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"
+#include "sim/run/untested.hpp"
 #include "sim/run/version.hpp"
 
 namespace netsplit::batch {
@@ -106,8 +107,11 @@ class Preparation {
     expand_alternatives(plan(), prepared_.scenarios, examples_, registry_, problems_);
     check_axes();
     if (problems_.errors() != errors || !fits()) return {};
-    prepared_.hash = hash_with_topologies(prepared_.plan);
-    for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s) configure(s);
+    configure_all();
+    if (is_cut_short_ && problems_.errors() == errors && is_new_plan()) {
+      plan().sets.emplace_back("/settle=true");
+      configure_all();
+    }
     tell_scenarios_apart(prepared_);
     add_false_suspicions();
     for (std::uint32_t m = 0; m < prepared_.measures.size(); ++m)
@@ -186,6 +190,17 @@ class Preparation {
     return false;
   }
 
+  void configure_all() {
+    prepared_.hash = hash_with_topologies(prepared_.plan);
+    prepared_.configurations.clear();
+    for (std::size_t s = 0; s < prepared_.scenarios.size(); ++s) configure(s);
+  }
+
+  /// A stored plan must keep its runs.
+  bool is_new_plan() const {
+    return plan().written_for.empty() && plan().study.is_null() && std::ranges::none_of(plan().scenarios, &PlannedScenario::is_stored);
+  }
+
   /// All configurations of one scenario: the last axis changes fastest.
   void configure(std::size_t s) {
     for (const std::string& variant : plan().variants) {
@@ -239,6 +254,9 @@ class Preparation {
     entry.title = read.called();
     entry.about = read.about;
     c.scenario_hash = read.hash;
+    const bool names_settle = entry.tree.find("settle") != nullptr ||
+        std::ranges::any_of(c.overrides.sets, [](const std::string& set) { return set.starts_with("/settle="); });
+    is_cut_short_ = is_cut_short_ || (!names_settle && may_end_before_reaction(*blueprint));
     for (const ExpectationSpec& e : read.expectations)
       c.expectations.push_back(
           {e.name, std::string(word_of_mode(e.mode)), e.claim.text, e.points, !e.fails.empty()});
@@ -246,7 +264,7 @@ class Preparation {
     advise(*blueprint, warnings);
     c.advice = advice_on(warnings, !prepared_.plan.study.is_null());
     for (const Problem& warning : warnings.sorted())
-      if (is_first && is_about_name(warning)) problems_.add(warning);
+      if (is_first && is_about_name(warning) && said_.insert(warning.to_text(Language::english)).second) problems_.add(warning);
     c.is_left_to_operator = has_layer_left_to_operator(*blueprint);
     c.contestant = contestant_of(read, blueprint->seed);
     if (read.sample)
@@ -289,6 +307,8 @@ class Preparation {
   /// By scenario; nothing for one that does not read.
   std::vector<std::optional<Scenario>> examples_;
   std::set<std::string> said_;
+  /// Some run would end before its protocols have reacted, which favours long timeouts.
+  bool is_cut_short_ = false;
 };
 
 }  // namespace

@@ -30,6 +30,7 @@ enum class Unreached : std::uint8_t {
   fault_without_effect,  ///< a fault that it is to stand up to did nothing; Judgement::fault
   nothing_measured,      ///< it rests on a statistic of no values
   nothing_succeeded,     ///< it found no violation in a history without a successful operation
+  mistake,               ///< it held in a run with a mistake; see sim/run/untested.hpp
 };
 
 /// The verdict on one expectation, in the end.
@@ -37,6 +38,8 @@ struct Judgement {
   Verdict verdict = Verdict::not_reached;
   Unreached unreached = Unreached::never_began;
   FaultId fault = kNoFault;
+  /// With Unreached::mistake: the value of a Mistake.
+  std::uint8_t mistake = 0;
   /// It held, or it failed and was meant to. False if it was not reached.
   bool as_stated = false;
   /// Earned, and to be earned.
@@ -141,6 +144,9 @@ class Judge {
   /// The run is over: judges what is left. An `end` before that of the setup is an interruption; windows that
   /// reach to the end of the run then never ended.
   void finish(const World& world, SimTime end);
+
+  /// Takes back the verdict of an expectation that held. Requires is_finished().
+  void withdraw(std::size_t expectation, std::uint8_t mistake, FaultId fault);
 
   bool is_finished() const { return finished_; }
   /// In the order of the expectations. Requires is_finished().

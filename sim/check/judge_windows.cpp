@@ -256,6 +256,17 @@ FaultId Judge::without_effect(const Expectation& expectation, SimTime closed) co
   return kNoFault;
 }
 
+void Judge::withdraw(std::size_t expectation, std::uint8_t mistake, FaultId fault) {
+  INVARIANT(finished_ && judgements_[expectation].verdict == Verdict::held, "only a pass can be untested");
+  Judgement& judgement = judgements_[expectation];
+  judgement.verdict = Verdict::not_reached;
+  judgement.unreached = Unreached::mistake;
+  judgement.mistake = mistake;
+  judgement.fault = fault;
+  judgement.as_stated = false;
+  judgement.points = 0;
+}
+
 const std::vector<Judgement>& Judge::judgements() const {
   INVARIANT(finished_, "the run has not been judged yet");
   return judgements_;

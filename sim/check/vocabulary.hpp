@@ -210,6 +210,8 @@ class Vocabulary {
   const ObservationInfo* observation(FieldRef field) const;
   /// Null for a layer without a history.
   const LayerHistory* history_of(LayerId layer) const;
+  /// The nodes whose state or operations the metric measures. Nothing for a metric of the whole run.
+  std::optional<NodeRanges> nodes_behind(std::size_t metric) const;
   /// Requires a layer that was added.
   const ProtocolInstance& instance_of(LayerId layer) const { return instances_.at(layer_instances_[layer.index()]); }
   /// The first layer of the same name and instance.

@@ -100,6 +100,23 @@ void Vocabulary::cover_total(std::size_t known, MetricInfo next) {
   add_metric(std::move(next));
 }
 
+std::optional<NodeRanges> Vocabulary::nodes_behind(std::size_t metric) const {
+  const MetricInfo& info = metrics_[metric];
+  if (info.kind == MetricInfo::Kind::counter || info.kind == MetricInfo::Kind::gauge) return {};
+  if (info.instance != kNoLayer) return instances_.at(info.instance).nodes;
+  if (info.part) return histories_[info.of].parts[*info.part].nodes;
+  NodeRanges nodes;
+  if (!info.covered.empty()) {
+    for (const std::size_t covered : info.covered) nodes = ranges_union(nodes, nodes_behind(covered).value_or(NodeRanges{}));
+  } else if (info.kind == MetricInfo::Kind::measure) {
+    for (const GroupEntry& group : groups_)
+      if (is_measured_at(info, {group.nodes.first})) nodes = ranges_union(nodes, {group.nodes});
+  } else {
+    for (const HistoryInfo::Part& part : histories_[info.of].parts) nodes = ranges_union(nodes, part.nodes);
+  }
+  return nodes;
+}
+
 void Vocabulary::add_part_metrics(std::size_t history, std::size_t part) {
   for (const HistoryMetric& declared : histories_[history].declared.metrics) {
     const std::size_t all = metric(declared.name);

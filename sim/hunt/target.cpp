@@ -10,6 +10,7 @@
 #include "sim/base/text.hpp"
 #include "sim/hunt/times.hpp"
 #include "sim/run/library.hpp"
+#include "sim/run/untested.hpp"
 
 namespace netsplit::hunt {
 namespace {
@@ -322,7 +323,9 @@ std::optional<Quarry> read_quarry(const Json& root, const std::string& file, con
   quarry.claim = quarry.numbers.empty() ? text_of_expectation(expectation) : to_break;
   if (quarry.numbers.empty()) several.push(std::move(expectation));
   quarry.tree = bare_tree(effective->tree, std::move(several));
-  const auto blueprint = blueprint_of(quarry.tree, file, registry, {}, limits, said, quarry.seed);
+  auto blueprint = blueprint_of(quarry.tree, file, registry, {}, limits, said, quarry.seed);
+  if (blueprint && quarry.tree.find("settle") == nullptr && may_end_before_reaction(*blueprint))
+    blueprint = blueprint_of(quarry.tree.add("settle", true), file, registry, {}, limits, said, quarry.seed);
   if (!blueprint) return take_over(said, problems), std::nullopt;
   quarry.bounds = bounds_of(*blueprint);
   widen_for_invariants(quarry.bounds, *blueprint);

@@ -54,6 +54,10 @@ struct Invariant {
   Text says;
   /// In place of `never`: a flag of a history that must be true at the end, such as "consensus.agreement".
   std::string_view checker{};
+  /// The mark without which a run has not tested it. Empty: every run tests it.
+  std::string_view tested_by{};
+  /// Each node must have set that mark, which it sets only once.
+  bool needs_all_nodes = false;
 };
 
 /// Something that a protocol measures again and again: a distribution under its layer's name and this one.

@@ -11,6 +11,7 @@
 #include "sim/causes/why_two_holders.hpp"
 #include "sim/report/expectation_notes.hpp"
 #include "sim/report/idle_fault.hpp"
+#include "sim/report/mistake_text.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/setup/field_text.hpp"
@@ -160,6 +161,7 @@ UserText unreached_text(const Simulation& simulation, std::size_t index) {
     case Unreached::nothing_measured:
       return with_because(say(kUnreachedNothingMeasured), unmeasured_reason(index, simulation));
     case Unreached::nothing_succeeded: return say(kUnreachedNothingSucceeded);
+    case Unreached::mistake: return mistake_text(simulation, index);
   }
   return {};
 }

@@ -63,6 +63,7 @@ const char* json_word(Unreached unreached) {
     case Unreached::fault_without_effect: return "fault-without-effect";
     case Unreached::nothing_measured: return "nothing-measured";
     case Unreached::nothing_succeeded: return "nothing-succeeded";
+    case Unreached::mistake: return "mistake";
   }
   return "";
 }
@@ -135,6 +136,7 @@ Json json_of(const RunReport::Expected& e) {
   json["decided"] = json_of(j.decided);
   json["measured"] = json_of(e.measured);
   if (j.verdict == Verdict::not_reached) json["not-reached"] = json_word(j.unreached);
+  if (j.unreached == Unreached::mistake) json["mistake"] = kMistakeWords.at(j.mistake);
   if (!e.first.empty()) json["first"] = json_of(e.first);
   if (!e.operations.empty()) {
     json["operations"] = Json::array();

@@ -1,10 +1,13 @@
 #include "sim/run/simulation.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/random.hpp"
+#include "sim/run/formation.hpp"
 #include "sim/run/run_briefly.hpp"
+#include "sim/run/untested.hpp"
 
 namespace netsplit {
 namespace {
@@ -145,6 +148,7 @@ Simulation::State Simulation::run_loop(std::uint64_t events, SimTime until) {
       run_.scheduler.advance_to(step_at);
       run_.busy = kReadingFields;
       run_.judge.advance(*this, step_at);
+      if (run_.oddities.formed_by == kForever) note_formation();
       run_.busy = {};
       ++run_.counters.events;
       run_.stacks.touch_all();
@@ -187,6 +191,10 @@ void Simulation::check_time_goes_on(const Event& event) {
       "¿Se arma un temporizador para 0 s, una y otra vez?"});
 }
 
+void Simulation::note_formation() {
+  if (Formation(*run_.blueprint).is_complete_in(*this)) run_.oddities.formed_by = now();
+}
+
 bool Simulation::step() {
   run(1, run_.blueprint->end());
   return state_ == State::running;
@@ -199,6 +207,9 @@ void Simulation::finish() {
   run_.busy = kReadingFields;
   try {
     run_.judge.finish(*this, run_.scheduler.now());
+    if (state_ == State::finished)
+      for (const Untested& one : untested_passes(*this))
+        run_.judge.withdraw(one.expectation, std::to_underlying(one.mistake), one.fault);
   } catch (...) {
     fail_by_exception();
   }

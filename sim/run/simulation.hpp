@@ -116,6 +116,7 @@ class Simulation final : public World {
   [[gnu::always_inline]] inline void handle(const Parts& parts, const Event& event);
   void handle_parked(const Event& event);
   bool is_awaited(const Event& event, const Tag& tag);
+  void note_formation();
   void find_touched();
   void fetch_ahead();
   State run_loop(std::uint64_t events, SimTime until);

@@ -78,6 +78,7 @@ constexpr std::array kScenario = {
             K::time,
             {"metrics ignore everything before this time",
              "las métricas ignoran todo lo anterior a este instante"}},
+    KeyInfo{"on-purpose", K::texts, {"the mistakes that the scenario shows on purpose", "los errores que el escenario muestra a propósito"}},
     KeyInfo{"ties", K::ties, {"order of simultaneous events", "orden de los eventos simultáneos"}},
     KeyInfo{"params",
             K::params,

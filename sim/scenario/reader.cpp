@@ -104,6 +104,13 @@ void read_diagram(Reading& reading, const Spot& spot) {
   else reading.scenario.diagram = diagram;
 }
 
+void read_mistakes(Reading& reading, const Spot& list) {
+  if (!list->is_array()) return reading.wrong_kind(list, sentence::kind_of_texts);
+  for (std::size_t i = 0; i < list->items().size(); ++i)
+    if (const auto word = reading.read_word(Spot(list, i), kMistakeWords))
+      reading.scenario.on_purpose.insert(static_cast<Mistake>(*word));
+}
+
 void read_head(Reading& reading, const ObjectReader& file, const std::string& path) {
   Scenario& scenario = reading.scenario;
   scenario.file = path;
@@ -115,6 +122,7 @@ void read_head(Reading& reading, const ObjectReader& file, const std::string& pa
   if (const auto headline = file.find("headline")) scenario.headline = reading.read_user_text(*headline);
   if (const auto words = file.find("words")) read_words(reading, *words);
   if (const auto sources = file.find("sources")) scenario.sources = read_texts(reading, *sources);
+  if (const auto mistakes = file.find("on-purpose")) read_mistakes(reading, *mistakes);
   if (const auto seed = file.find("seed")) {
     const auto value = reading.read_whole(*seed, 0, std::numeric_limits<std::int64_t>::max());
     scenario.seed = static_cast<std::uint64_t>(value.value_or(1));

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <variant>
@@ -25,6 +26,7 @@
 #include "sim/net/zones.hpp"
 #include "sim/node/machines.hpp"
 #include "sim/node/registry.hpp"
+#include "sim/scenario/mistakes.hpp"
 #include "sim/scenario/problem.hpp"
 #include "sim/scenario/question.hpp"
 #include "sim/scenario/step.hpp"
@@ -246,6 +248,8 @@ struct Scenario {
   ComparisonSpec comparison;
   /// `length` does not yet include the time that the timeouts need. A blueprint adds that time.
   bool settles = false;
+  /// The mistakes that the scenario shows on purpose.
+  std::set<Mistake> on_purpose;
   /// A short question for the scenario's card. May be empty.
   UserText headline;
   /// The protocols whose state the scene shows, and the messages that it draws. An empty list means all.

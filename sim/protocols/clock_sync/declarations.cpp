@@ -20,7 +20,7 @@ const Invariant ClockSync::invariants[] = {
     {"within-bound",
      "timestamps.out-of-bound > 0",
      {"the true time is within the bound of each clock",
-      "la hora verdadera está dentro de la cota de cada reloj"}},
+      "la hora verdadera está dentro de la cota de cada reloj"}, "", "adjust"},
     {.name = "external-consistency",
      .never = {},
      .says = {"a write after a confirmed one has a larger timestamp",

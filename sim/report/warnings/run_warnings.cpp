@@ -2,13 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
 #include <optional>
-#include <set>
 
 #include "sim/base/say.hpp"
+#include "sim/run/formation.hpp"
 #include "sim/run/setup/field_text.hpp"
-#include "sim/scenario/verbs.hpp"
+#include "sim/run/untested.hpp"
 #include "sim/words/drop_text.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
@@ -62,36 +61,14 @@ constexpr Text kLimitReached{"At {0}, {1} met a limit of the model of {2}. {3}",
 
 constexpr std::size_t kMostNamedRules = 4;
 
-UserText idle_link_rules(const Simulation& simulation) {
+UserText idle_rules_text(const Simulation& simulation) {
   const NetworkSpec& network = simulation.blueprint().scenario.network;
-  const std::vector<bool> is_used = simulation.network().used_rules();
-  std::set<std::size_t> used;
-  for (std::size_t rule = 0; rule < is_used.size(); ++rule)
-    if (is_used[rule]) used.insert(simulation.blueprint().links->rules()[rule].origin);
-  std::size_t idle = 0;
+  const std::vector<std::size_t> idle = idle_link_rules(simulation);
+  if (idle.empty()) return {};
   UserText names;
-  for (std::size_t rule = 0; rule < network.links.size(); ++rule) {
-    // A topology file describes a whole network, of which a scenario may use a part.
-    if (used.contains(rule) || network.links[rule].is_from_topology || ++idle > kMostNamedRules + 1) continue;
-    names = joined(names, ", ", both(idle > kMostNamedRules ? "…" : shown(network.links[rule].pairs.text)));
-  }
-  if (idle == 0) return {};
-  return joined(say(kIdleLinkRules, idle, names), " ",
-                say(network.topology ? kIdleWithTopology : kIdleWithoutTopology));
-}
-
-/// Whether a step may have caused such drops, or the scenario expects a failure.
-bool may_be_intended(Drop drop, const Simulation& simulation) {
-  const Scenario& scenario = simulation.blueprint().scenario;
-  if (drop == Drop::no_port) return false;
-  if (drop == Drop::no_route) return simulation.counters().topology_changes != 0;
-  const auto causes_it = [drop](const Step& step) {
-    const auto* set = std::get_if<verbs::Set>(&step.verb);
-    return (set != nullptr && set->format) || (drop == Drop::too_big && has_own_key(step.verb, "mtu"));
-  };
-  return std::ranges::any_of(scenario.timeline, causes_it) ||
-         std::ranges::any_of(scenario.expectations,
-                             [](const ExpectationSpec& spec) { return !spec.fails.empty(); });
+  for (std::size_t i = 0; i < std::min(idle.size(), kMostNamedRules + 1); ++i)
+    names = joined(names, ", ", both(i == kMostNamedRules ? "…" : shown(network.links[idle[i]].pairs.text)));
+  return joined(say(kIdleLinkRules, idle.size(), names), " ", say(network.topology ? kIdleWithTopology : kIdleWithoutTopology));
 }
 
 /// Whether a parameter of the layer singles out this node, as it does a sequencer.
@@ -104,141 +81,21 @@ bool has_role_in(LayerId layer, NodeId node, const Blueprint& blueprint) {
 
 UserText undeliverable(const Simulation& simulation, Drop drop, const Text& remedy) {
   const auto& first = simulation.oddities().first_dropped[static_cast<std::size_t>(drop)];
-  if (!first || may_be_intended(drop, simulation)) return {};
+  if (!has_undeliverable(simulation, drop)) return {};
   const auto count = static_cast<std::int64_t>(simulation.counters().dropped[static_cast<std::size_t>(drop)]);
   return say(kUndeliverable, count_text(count), name_in_sentence(first->from, simulation.blueprint()),
              name_in_sentence(first->to, simulation.blueprint()), drop_text(drop, 1), remedy);
 }
 
-bool stops_nodes_or_links(const Verb& verb) {
-  switch (effect_of(verb)) {
-    case VerbEffect::cuts_links:
-    case VerbEffect::holds_messages:
-    case VerbEffect::stops_nodes:
-    case VerbEffect::churns_nodes:
-    case VerbEffect::reboots_nodes:
-    case VerbEffect::removes_nodes:
-    case VerbEffect::pauses_nodes: return true;
-    case VerbEffect::impairs_links:
-    case VerbEffect::varies_links:
-    case VerbEffect::resets_connections:
-    case VerbEffect::taps_links:
-    case VerbEffect::restores_links:
-    case VerbEffect::slows_nodes:
-    case VerbEffect::skews_clocks:
-    case VerbEffect::restarts_nodes:
-    case VerbEffect::adds_nodes:
-    case VerbEffect::resumes_nodes:
-    case VerbEffect::sets_parameters:
-    case VerbEffect::gives_commands: break;
-  }
-  return false;
-}
-
-/// Repeats the start of a run without the steps that stop nodes or links, until the cluster has formed.
-class Formation {
- public:
-  explicit Formation(const Blueprint& blueprint) : blueprint_(blueprint) {
-    for (std::size_t layer = 0; layer < blueprint.protocols.size(); ++layer) {
-      const ProtocolInfo& protocol = *blueprint.protocols[layer];
-      const Group& group = blueprint.scenario.groups[blueprint.wiring->layers[layer].group.index()];
-      const auto field =
-          std::ranges::find(protocol.observations, protocol.formed.field, &ObservationInfo::name);
-      if (group.absent || field == protocol.observations.end()) continue;
-      for (std::uint32_t i = 0; i < group.count; ++i)
-        starting_[NodeId{group.first.value + i}] = {
-            LayerId{static_cast<std::uint16_t>(layer)},
-            static_cast<std::uint16_t>(field - protocol.observations.begin())};
-    }
-  }
-
-  /// The members that have not reached their state yet.
-  NodeSet starting() const {
-    NodeSet nodes;
-    for (const auto& [node, field] : starting_) nodes.push_back(node);
-    return nodes;
-  }
-  /// Requires a starting node.
-  const ProtocolInfo& protocol() const {
-    return *blueprint_.protocols[starting_.begin()->second.layer.index()];
-  }
-
-  /// Returns whether the cluster has formed by then. A protocol that crashes counts as formed, because the
-  /// repeated run then shows nothing.
-  bool run_until(SimTime end) {
-    try {
-      while (!starting_.empty() && now_ < end)
-        advance(std::min(end, now_ + std::max(kLookEvery, (now_ - kStart) / 100)));
-    } catch (const CheckFailed&) {
-      starting_.clear();
-    }
-    return starting_.empty();
-  }
-  /// A round time after the last look, with a margin for other seeds.
-  Duration safe_time() const {
-    constexpr Duration kRound = std::chrono::seconds{5};
-    return ((now_ - kStart) * 6 / 5 / kRound + 1) * kRound;
-  }
-
- private:
-  static constexpr Duration kLookEvery = std::chrono::milliseconds{100};
-
-  void advance(SimTime until) {
-    if (!calm_) {
-      auto blueprint = to_change(blueprint_);
-      for (const Step& step : blueprint->scenario.timeline)
-        if (stops_nodes_or_links(step.verb)) blueprint->steps[step.id.index()].acts = false;
-      calm_ = std::make_unique<Simulation>(blueprint);
-    }
-    now_ = until;
-    calm_->run(~std::uint64_t{0}, until);
-    // A layer that does not run, as in a pod that is off, takes no part.
-    std::erase_if(starting_, [this](const auto& member) {
-      const auto& [node, field] = member;
-      return calm_->object(node, field.layer) == nullptr ||
-             calm_->read(node, field).word == blueprint_.protocols[field.layer.index()]->formed.word;
-    });
-  }
-
-  const Blueprint& blueprint_;
-  std::map<NodeId, FieldRef> starting_;
-  std::unique_ptr<Simulation> calm_;
-  SimTime now_ = kStart;
-};
-
-/// The first step that stopped a member, or a link between members. Null if there is none.
-const Receipt* first_fault_of(const NodeSet& members, const Simulation& simulation) {
-  const auto has_member = [&](const NodeSet& nodes) { return !set_intersection(nodes, members).empty(); };
-  const auto joins_members = [&](const PairRule& pairs) {
-    return has_member(pairs.from) && has_member(pairs.to);
-  };
-  const Receipt* first = nullptr;
-  for (const Receipt& receipt : simulation.receipts()) {
-    if (!receipt.touched() || !stops_nodes_or_links(simulation.step_of(receipt.fault).verb)) continue;
-    if (first != nullptr && first->first_begin <= receipt.first_begin) continue;
-    if (has_member(receipt.nodes) ||
-        std::ranges::any_of(simulation.resolved(receipt.fault).pairs, joins_members))
-      first = &receipt;
-  }
-  return first;
-}
-
 UserText unformed_cluster(const Simulation& simulation) {
   const Blueprint& blueprint = simulation.blueprint();
-  const auto listed = [&](const NodeSet& nodes) {
-    return UserText{list_in_sentence(nodes, blueprint, Language::english),
-                    list_in_sentence(nodes, blueprint, Language::spanish)};
-  };
-  Formation formation(blueprint);
-  const Receipt* fault = first_fault_of(formation.starting(), simulation);
-  if (formation.run_until(fault == nullptr ? blueprint.end() : fault->first_begin)) return {};
-  const NodeSet late = formation.starting();
-  const ProtocolInfo& protocol = formation.protocol();
-  if (fault == nullptr || !formation.run_until(blueprint.end()))
-    return say(kClusterNeverForms, listed(formation.starting()), formation.starting().size(),
-               protocol.formed.word, protocol.name);
-  return say(kFaultBeforeCluster, fault_title(fault->fault, blueprint), both(fault->first_begin - kStart),
-             listed(late), late.size(), protocol.formed.word, both(formation.safe_time()));
+  const auto late = late_cluster(simulation);
+  if (!late) return {};
+  const UserText nodes{list_in_sentence(late->nodes, blueprint, Language::english), list_in_sentence(late->nodes, blueprint, Language::spanish)};
+  if (late->fault == kNoFault)
+    return say(kClusterNeverForms, nodes, late->nodes.size(), late->protocol->formed.word, late->protocol->name);
+  return say(kFaultBeforeCluster, fault_title(late->fault, blueprint), both(simulation.receipts()[late->fault.index()].first_begin - kStart),
+             nodes, late->nodes.size(), late->protocol->formed.word, both(late->safe_time));
 }
 
 /// Whether the claim reads a property, or a field of one of these nodes.
@@ -269,7 +126,7 @@ UserText untested_history(const Judge& judge) {
 std::vector<UserText> run_warnings(const Simulation& simulation) {
   if (simulation.state() != Simulation::State::finished) return {};
   const Blueprint& blueprint = simulation.blueprint();
-  std::vector<UserText> warnings = {idle_link_rules(simulation), unformed_cluster(simulation),
+  std::vector<UserText> warnings = {idle_rules_text(simulation), unformed_cluster(simulation),
                                     untested_history(simulation.judge())};
   const Oddities& oddities = simulation.oddities();
   for (const auto& [drop, remedy] : kDropRemedies)
@@ -286,7 +143,7 @@ std::vector<UserText> run_warnings(const Simulation& simulation) {
         !warning.empty())
       warnings.push_back(say(kWarningAt, both(tally.first - kStart), warning));
   for (const Oddities::Limit& met : oddities.limits)
-    warnings.push_back(say(kLimitReached, both(met.time - kStart), name_in_sentence(met.node, blueprint),
+    if (!blueprint.scenario.on_purpose.contains(Mistake::model_limit)) warnings.push_back(say(kLimitReached, both(met.time - kStart), name_in_sentence(met.node, blueprint),
                            met.protocol->name, met.protocol->model_limits[met.limit]));
   std::erase_if(warnings, [](const UserText& warning) { return warning.empty(); });
   return warnings;

@@ -58,6 +58,8 @@ struct Oddities {
   };
   /// The first parcel for which its node had no protocol.
   std::optional<UntakenParcel> untaken;
+  /// The first step that found a formed cluster, or no cluster at all.
+  SimTime formed_by = kForever;
   /// The first node that `leave` killed at the end of its grace period.
   NodeId killed = kNobody;
   /// A node whose supervisor restarted its process regardless of a crash's `for`.

@@ -1,7 +1,7 @@
 """The rules of the lab raft, for a Raft that removes the first entries of its log.
 
 No field has the number of removed entries, so the check finds the place of each log by its content. If a log has no certain
-place, the rest of the run is judged only by its terms and votes.
+place, the rest of the run is judged only by its terms and votes. A log of another form breaks every rule on logs.
 """
 
 from types import SimpleNamespace as State
@@ -22,14 +22,27 @@ class SnapshotsCheck(Check):
         self.removed = {node.me: 0 for node in self.nodes}
         self.values: dict[tuple[int, int], object] = {}  # by position and term
         self.knows_logs = True
+        self.unreadable: Objection = None
 
     def update(self) -> None:
         whole, place = self.whole, [node.me for node in self.nodes].index(self.after.me)
         whole.before, whole.has_started = whole.nodes[place], self.has_started
-        log = self.whole_log() if self.knows_logs else None
+        self.unreadable = self.unreadable or self.objection_to_form()
+        log = self.whole_log() if self.knows_logs and not self.unreadable else None
         self.knows_logs = log is not None
         whole.after = whole.nodes[place] = State(**{**vars(self.after), "log": log or []})
         whole.update()
+
+    def objection_to_form(self) -> Objection:
+        for entry in self.after.log:
+            if not (isinstance(entry, list) and len(entry) == 2 and isinstance(entry[0], int)):
+                return say(
+                    "The check cannot read the log of node {}. It has the entry {}; each entry must be [term, value].",
+                    "La comprobación no puede leer el registro del nodo {}. Tiene la entrada {}; cada una debe ser [mandato, valor].",
+                    self.after.me,
+                    entry,
+                )
+        return None
 
     def whole_log(self) -> Optional[list[Any]]:
         count = self.count_removed()
@@ -47,8 +60,6 @@ class SnapshotsCheck(Check):
 
     def count_removed(self) -> Optional[int]:
         old, new, earlier = self.before, self.after, self.removed[self.after.me]
-        if not all(isinstance(entry, list) and len(entry) == 2 and isinstance(entry[0], int) for entry in new.log):
-            return None
         # Such a program leaves the removed entries out of `commit`.
         if new.commit < old.commit and len(new.log) < len(old.log) and not self.has_started:
             return None
@@ -79,7 +90,7 @@ class SnapshotsCheck(Check):
         return known
 
     def on_logs(self, rule: Callable[[], Objection]) -> Objection:
-        return rule() if self.knows_logs else None
+        return rule() if self.knows_logs else self.unreadable
 
     def check_one_leader(self) -> Objection:
         return self.whole.check_one_leader()
