@@ -47,7 +47,8 @@ constexpr Text kAboutAt{"open the run at this time: 45s", "abre la ejecución en
 constexpr Text kAboutEvent{"open the run right after event N", "abre la ejecución justo tras el evento N"};
 constexpr Text kAboutSelect{"select this node, and show its state",
                             "selecciona ese nodo y muestra su estado"};
-constexpr Text kAboutForce{"replace a file that netsplit did not write", "sustituye un archivo que no escribió netsplit"};
+constexpr Text kAboutForce{"replace a file that netsplit did not write",
+                           "sustituye un archivo que no escribió netsplit"};
 constexpr Text kAboutPane{"with --screenshot: draw only this pane",
                           "con --screenshot: dibuja solo ese panel"};
 constexpr Text kAboutSlide{"with --screenshot: scene, diagram, chart, stops or animation",

@@ -96,6 +96,7 @@ Duration to_three_digits(Duration d) {
 }
 
 std::string duration_text(Duration d, Language language) {
+  if (d == kNoAnswer) return std::string(Text{"no answer", "sin respuesta"}.in(language));
   const std::uint64_t n = magnitude(d.count());
   const std::string sign = d < Duration{0} ? "-" : "";
   if (n == 0) return "0 s";

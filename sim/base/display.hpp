@@ -17,6 +17,8 @@ namespace netsplit {
 /// A duration in the unit that suits it, at most two decimals: "350 ns", "20 ms", "33.41 s" (below two
 /// minutes), "2 min", "2 min 5 s", "3 h 20 min", "4 d 6 h". Rounded to the nearest, halves away from 0.
 std::string duration_text(Duration d, Language language);
+/// The latency of a request that failed. It exceeds every time of a scenario, and its text is "no answer".
+inline constexpr Duration kNoAnswer{6'310'000'000'000'000'000};
 /// In both languages.
 UserText duration_text(Duration d);
 

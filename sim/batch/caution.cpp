@@ -77,9 +77,10 @@ void add_constraints(const Prepared& prepared, const Store& store, std::size_t s
       const std::size_t row = verdict.run / seeds % each, seed = verdict.run % seeds;
       Caution& caution = cautions[row];
       // A seed may leave out a fault in all rows. That speaks against none of them.
-      const bool is_missed = verdict.entry.verdict == Verdict::not_reached && (!tested_rows.contains(row) || held_seeds.contains(seed));
-      if ((verdict.entry.verdict != Verdict::failed && !is_missed) || seed >= caution.met_constraints.size() ||
-          e >= rows[row].expectations.size() ||
+      const bool is_missed = verdict.entry.verdict == Verdict::not_reached &&
+                             (!tested_rows.contains(row) || held_seeds.contains(seed));
+      if ((verdict.entry.verdict != Verdict::failed && !is_missed) ||
+          seed >= caution.met_constraints.size() || e >= rows[row].expectations.size() ||
           !is_constraint(rows[row].expectations[e], prepared.scenarios[scenario]))
         continue;
       if (!tested_rows.contains(row) && !caution.untested) caution.untested = e;

@@ -37,7 +37,8 @@ struct Caution {
   std::vector<std::optional<double>> ended_well, went_well;
   /// By seed: 1 if the run met all constraints that some run of the scenario met, otherwise 0.
   std::vector<std::optional<double>> met_constraints{};
-  /// The constraints that failed or were not tested, against the author's intention. `measure` is the expectation's position.
+  /// The constraints that failed or were not tested, against the author's intention. `measure` is the
+  /// expectation's position.
   std::vector<BadEnd> unmet{};
   Contestant contestant{};
   /// Lost and missing writes are one kind.

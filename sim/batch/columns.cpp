@@ -191,11 +191,13 @@ std::vector<Column> limited_statistics(const Configuration& base, const Prepared
   for (const ExpectationEntry& expectation : base.expectations) {
     const std::size_t end = expectation.claim.find(" <");
     if (end == std::string::npos || end == 0 || expectation.claim[end - 1] != ')') continue;
-    const auto known = prepared.measure_by_name.find(expectation.claim.substr(0, end));
-    const bool is_there = std::any_of(columns.begin(), columns.end(), [&](const Column& column) {
-      return column.key == expectation.claim.substr(0, end);
-    });
-    if (known == prepared.measure_by_name.end() || is_there) continue;
+    const std::string name = expectation.claim.substr(0, end);
+    auto known = prepared.measure_by_name.find(name);
+    if (known == prepared.measure_by_name.end()) known = prepared.measure_by_name.find(name_of_answers(name));
+    if (known == prepared.measure_by_name.end()) continue;
+    const bool is_there = std::any_of(columns.begin(), columns.end(),
+                                      [&](const Column& column) { return column.key == known->first; });
+    if (is_there) continue;
     columns.push_back(measure_column(prepared.measures[known->second]));
     columns.back().better = Better::less;
   }

@@ -198,7 +198,8 @@ class Preparation {
 
   /// A stored plan must keep its runs.
   bool is_new_plan() const {
-    return plan().written_for.empty() && plan().study.is_null() && std::ranges::none_of(plan().scenarios, &PlannedScenario::is_stored);
+    return plan().written_for.empty() && plan().study.is_null() &&
+           std::ranges::none_of(plan().scenarios, &PlannedScenario::is_stored);
   }
 
   /// All configurations of one scenario: the last axis changes fastest.
@@ -255,7 +256,9 @@ class Preparation {
     entry.about = read.about;
     c.scenario_hash = read.hash;
     const bool names_settle = entry.tree.find("settle") != nullptr ||
-        std::ranges::any_of(c.overrides.sets, [](const std::string& set) { return set.starts_with("/settle="); });
+                              std::ranges::any_of(c.overrides.sets, [](const std::string& set) {
+                                return set.starts_with("/settle=");
+                              });
     is_cut_short_ = is_cut_short_ || (!names_settle && may_end_before_reaction(*blueprint));
     for (const ExpectationSpec& e : read.expectations)
       c.expectations.push_back(
@@ -264,7 +267,8 @@ class Preparation {
     advise(*blueprint, warnings);
     c.advice = advice_on(warnings, !prepared_.plan.study.is_null());
     for (const Problem& warning : warnings.sorted())
-      if (is_first && is_about_name(warning) && said_.insert(warning.to_text(Language::english)).second) problems_.add(warning);
+      if (is_first && is_about_name(warning) && said_.insert(warning.to_text(Language::english)).second)
+        problems_.add(warning);
     c.is_left_to_operator = has_layer_left_to_operator(*blueprint);
     c.contestant = contestant_of(read, blueprint->seed);
     if (read.sample)

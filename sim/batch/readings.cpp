@@ -32,7 +32,8 @@ std::vector<Reading> read_verdicts(const Column& column, const Store& store) {
 }
 
 std::vector<Reading> read_measure(const Column& column, const Store& store) {
-  const bool may_never_come = column.meaning.kind == MeasureKind::time_until;
+  const bool may_never_come =
+      column.meaning.kind == MeasureKind::time_until || column.meaning.may_lack_answer();
   std::vector<Reading> readings;
   for (const StoredValue& stored : store.measured(column.of)) {
     Reading reading{stored.run, {}, may_never_come && !stored.value};

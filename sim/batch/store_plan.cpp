@@ -143,6 +143,7 @@ void read_measures(SQLite::Database& db, int format, Prepared& prepared) {
     prepared.measures.push_back(std::move(entry));
   }
   storing::read_meanings(db, !prepared.plan.study.is_null(), prepared.measures);
+  storing::rename_former_percentiles(prepared);
   // In files without this table, the names of the measures say what is harm.
   if (!db.tableExists("harm")) return;
   constexpr Harm kHarms[] = {Harm::by_name, Harm::none, Harm::lost_data, Harm::violation};

@@ -7,7 +7,10 @@ MeasureIds measure_ids(SQLite::Database& db, const Prepared& prepared) {
   MeasureIds ids(prepared.measures.size());
   SQLite::Statement known(db, "SELECT id, name FROM measure");
   while (known.executeStep()) {
-    const auto found = prepared.measure_by_name.find(known.getColumn(1).getString());
+    const std::string name = known.getColumn(1).getString();
+    auto found = prepared.measure_by_name.find(name);
+    // See rename_former_percentiles().
+    if (found == prepared.measure_by_name.end()) found = prepared.measure_by_name.find(name_of_answers(name));
     if (found != prepared.measure_by_name.end()) ids[found->second] = known.getColumn(0).getInt64();
   }
   return ids;

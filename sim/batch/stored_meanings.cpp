@@ -98,6 +98,22 @@ void write_meanings(SQLite::Database& db, const std::vector<MeasureEntry>& measu
   }
 }
 
+void rename_former_percentiles(Prepared& prepared) {
+  const std::string& version = prepared.version;
+  if (!version.starts_with("0.") || version.size() < 4 || version[3] != '.' || version[2] >= '6') return;
+  for (std::uint32_t m = 0; m < prepared.measures.size(); ++m) {
+    MeasureEntry& entry = prepared.measures[m];
+    const bool is_of_clients =
+        entry.meaning.kind == MeasureKind::latency ||
+        (entry.name.ends_with(".response)") && !entry.help.en.starts_with("time from the arrival"));
+    if (!is_of_clients || entry.name.starts_with("mean(")) continue;
+    prepared.measure_by_name.erase(entry.name);
+    entry.name = name_of_answers(entry.name);
+    if (!entry.spanish.empty()) entry.spanish += " (con éxito)";
+    prepared.measure_by_name.emplace(entry.name, m);
+  }
+}
+
 void read_meanings(SQLite::Database& db, bool is_study, std::vector<MeasureEntry>& measures) {
   if (!db.tableExists("meaning")) return restore_meanings(is_study, measures);
   SQLite::Statement rows(db, "SELECT * FROM meaning");

@@ -48,8 +48,8 @@ constexpr Text kTableNotDrawn{
     "This scenario draws nothing at random, so all {} seeds of a row give the same run.",
     "Aquí nada depende del azar: las {} semillas de una fila dan la misma ejecución."};
 constexpr Text kTableNeverMethod{
-    "never (n), not in time (n): that was the result of n runs. The mean covers the other runs.",
-    "nunca (n), fuera de plazo (n): así acabaron n ejecuciones. La media es la de las demás."};
+    "never (n), not in time (n), no answer (n): that was the result of n runs. The mean covers the other runs.",
+    "nunca (n), fuera de plazo (n), sin respuesta (n): así acabaron n ejecuciones. La media es la de las demás."};
 constexpr Text kTableAlreadyMethod{
     "already (n): in n runs it was true when its time began to count, so these have no time.",
     "ya antes (n): en n ejecuciones ya se cumplía cuando empezó a contar el tiempo, así que no tienen tiempo."};
@@ -137,6 +137,17 @@ std::string pasted(const Prepared& prepared, const Configuration& configuration)
   return tree.members().empty() ? "" : to_json_text(tree);
 }
 
+/// The words for runs in which a column's time never came.
+struct WithoutValue {
+  Text of_all, of_some;
+};
+WithoutValue without_value(const Column& column) {
+  if (column.kind == Column::Kind::took) return {kTableMissed, kTableMissedOf};
+  if (column.meaning.may_lack_answer())
+    return {{"no answer", "sin respuesta"}, {"no answer ({})", "sin respuesta ({})"}};
+  return {kTableNever, kTableNeverOf};
+}
+
 }  // namespace
 
 std::string estimate_text(double mean, double half_width, Language language) {
@@ -161,9 +172,7 @@ std::string value_text(double value, const Column& column, Language language) {
 std::string left_out_text(const TableCell& cell, const Column& column, Language language) {
   const auto count = [](std::size_t n) { return count_text(static_cast<std::int64_t>(n)); };
   std::vector<std::string> parts;
-  if (cell.never > 0)
-    parts.push_back(format(language, column.kind == Column::Kind::took ? kTableMissedOf : kTableNeverOf,
-                           count(cell.never)));
+  if (cell.never > 0) parts.push_back(format(language, without_value(column).of_some, count(cell.never)));
   if (cell.already > 0) parts.push_back(format(language, kTableAlreadyOf, count(cell.already)));
   return join(parts, ", ");
 }
@@ -175,8 +184,7 @@ std::string cell_text(const TableCell& cell, const Column& column, Language lang
     return count_text(static_cast<std::int64_t>(hits + 0.5)) + "/" +
            count_text(static_cast<std::int64_t>(cell.runs));
   }
-  if (cell.never == cell.runs)
-    return std::string((column.kind == Column::Kind::took ? kTableMissed : kTableNever).in(language));
+  if (cell.never == cell.runs) return std::string(without_value(column).of_all.in(language));
   if (cell.already == cell.runs) return std::string(kTableAlready.in(language));
   const std::string left_out = left_out_text(cell, column, language);
   if (!cell.estimate) return left_out;

@@ -2,6 +2,7 @@
 // Measures a system from its clients' side: the time without an answer, and acknowledged writes that are
 // gone.
 
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -16,12 +17,15 @@ inline constexpr Duration kShortestOutage = std::chrono::seconds{1};
 /// One unlucky last request must not make a bad end.
 inline constexpr Duration kShortestStall = std::chrono::seconds{5};
 
-/// Sums the periods in which operations waited or failed, and none succeeded. The value is in nanoseconds.
+using OperationFilter = std::function<bool(const Operation&)>;
+
+/// Sums the periods in which live clients waited or failed, and none succeeded. The value is in nanoseconds.
+/// A normal pause of a client that is served is no such period.
 /// The time before a client's first success counts only after the first fault.
 /// `is_wanted` selects the operations. The offenders are the first operation of each period. O(n log n).
-HistoryFinding find_outage(const HistoryView& view, bool (*is_wanted)(const Operation&));
+HistoryFinding find_outage(const HistoryView& view, const OperationFilter& is_wanted);
 /// Whether the last such period lasted for kShortestStall, and no success followed it.
-HistoryFinding find_stall(const HistoryView& view, bool (*is_wanted)(const Operation&));
+HistoryFinding find_stall(const HistoryView& view, const OperationFilter& is_wanted);
 
 struct AbsentWrites {
   NodeId primary;

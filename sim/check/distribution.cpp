@@ -59,11 +59,6 @@ std::int64_t Distribution::at_rank(std::size_t rank) const {
   return std::max(recent_[low - 1], (*settled_)[rank - low - 1]);
 }
 
-std::optional<std::int64_t> Distribution::percentile(std::size_t percent) const {
-  if (count_ == 0) return {};
-  return at_rank((count_ * percent + 99) / 100);
-}
-
 std::int64_t Distribution::mean() const {
   const auto n = static_cast<std::int64_t>(count_);
   const std::int64_t left = billions_ % n * kBillion + rest_;
@@ -76,17 +71,30 @@ double Distribution::exact_mean() const {
   return static_cast<double>(billions_) / n * static_cast<double>(kBillion) + static_cast<double>(rest_) / n;
 }
 
-std::optional<std::int64_t> Distribution::statistic(Statistic statistic) const {
-  if (count_ == 0) return {};
+/// `all` counts the values, and the failures that rank above them.
+std::optional<std::int64_t> Distribution::statistic_among(std::size_t all, Statistic statistic) const {
+  if (all == 0) return {};
+  const auto percentile = [&](std::size_t percent) {
+    const std::size_t rank = std::max<std::size_t>((all * percent + 99) / 100, 1);
+    return rank > count_ ? kNoAnswer.count() : at_rank(rank);
+  };
   switch (statistic) {
-    case Statistic::min: return at_rank(1);
-    case Statistic::max: return at_rank(count_);
-    case Statistic::mean: return mean();
+    case Statistic::min: return percentile(0);
+    case Statistic::max: return percentile(100);
+    case Statistic::mean: return count_ == 0 ? std::nullopt : std::optional(mean());
     case Statistic::p50: return percentile(50);
     case Statistic::p95: return percentile(95);
     case Statistic::p99: return percentile(99);
   }
   return {};
+}
+
+std::optional<std::int64_t> Distribution::statistic(Statistic statistic) const {
+  return statistic_among(count_, statistic);
+}
+
+std::optional<std::int64_t> Distribution::statistic_of_all(Statistic statistic) const {
+  return statistic_among(count_ + static_cast<std::size_t>(failures_), statistic);
 }
 
 }  // namespace netsplit

@@ -226,7 +226,8 @@ class ExpectationsMaker {
     visited_.assign(vocabulary_.properties().size(), Visit::not_yet);
     if (setup_.all_properties)
       for (std::size_t p = 0; p < visited_.size(); ++p)
-        if (const PropertyInfo& property = vocabulary_.properties()[p]; property.instance != kNoLayer && !is_unread_routine(property))
+        if (const PropertyInfo& property = vocabulary_.properties()[p];
+            property.instance != kNoLayer && !is_unread_routine(property))
           wanted_.push_back(p);
     for (const std::size_t p : wanted_) visit(p);
   }

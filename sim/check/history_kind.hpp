@@ -48,12 +48,14 @@ class HistoryView {
   template <class F>
   void for_each(F&& f) const {
     all_->for_each([&](const Operation& o) {
-      if (o.history == history_ && o.in_kind != Operation::kNotInKind && part_.value_or(o.part) == o.part) f(o);
+      if (o.history == history_ && o.in_kind != Operation::kNotInKind && part_.value_or(o.part) == o.part)
+        f(o);
     });
   }
   /// Whether the run counts what is found out about that operation. Requires one of the view.
   bool counts(OperationId id) const { return all_->find(id)->invoked >= counted_from_; }
   /// As in Operations.
+  SimTime waited_until(const Operation& o) const { return all_->waited_until(o, end_); }
   const OperationValue* argument(const Operation& o) const { return all_->argument(o); }
   const OperationValue* result(const Operation& o) const { return all_->result(o); }
 

@@ -85,7 +85,9 @@ void Judge::take_samples(const World& world, SimTime next) {
     const Scene scene{world, measured_, next_sample_};
     for (const Operand& operand : plan_->sample_of) {
       const auto value = read(operand, scene, kNobody);
-      samples_.push_back(value ? SampledValue{value->number, true} : SampledValue{});
+      samples_.push_back(value ? SampledValue{value->number, value->unit != Unit::duration ||
+                                                                 value->number != kNoAnswer.count()}
+                               : SampledValue{});
     }
     next_sample_ = detail::later(next_sample_, plan_->sample_every);
   }

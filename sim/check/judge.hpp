@@ -62,7 +62,7 @@ struct Judgement {
   }
 };
 
-/// One measure of a sample; not known: a statistic of no values.
+/// One measure of a sample; not known: a statistic of no values, or kNoAnswer.
 struct SampledValue {
   std::int64_t value = 0;
   bool known = false;
@@ -110,6 +110,9 @@ class Judge {
   // Calls within an event, between advance() and after_event().
   void on_mark(SimTime now, LayerId layer, std::uint8_t mark, NodeId node, EventId event);
   void on_operation(const OperationRecord& record);
+  void on_stop(NodeId node, SimTime now) {
+    if (plan_) measured_.note_stop(node, now);
+  }
   /// The node that the record names has given the operation this place among the writes of its key.
   void on_rank(const OperationRecord& write, const WriteRank& rank) {
     if (plan_) measured_.rank(write, rank);

@@ -261,7 +261,9 @@ std::size_t NameLookup::metric(std::string_view name) const {
   if (home_ != nullptr && found != vocabulary_.metrics().size())
     for (const std::size_t own : vocabulary_.metrics()[found].covered) {
       const MetricInfo& metric = vocabulary_.metrics()[own];
-      if (metric.part ? !ranges_intersection(vocabulary_.histories()[metric.of].parts[*metric.part].nodes, home_->nodes).empty()
+      if (metric.part ? !ranges_intersection(vocabulary_.histories()[metric.of].parts[*metric.part].nodes,
+                                             home_->nodes)
+                             .empty()
                       : metric.instance == home_->first)
         return own;
     }

@@ -22,7 +22,8 @@ struct NameUse {
 
 class NameLookup {
  public:
-  NameLookup(const Vocabulary& vocabulary, const ProtocolInstance* home) : vocabulary_(vocabulary), home_(home) {}
+  NameLookup(const Vocabulary& vocabulary, const ProtocolInstance* home)
+      : vocabulary_(vocabulary), home_(home) {}
 
   /// The instance whose declaration the text is. May be null.
   const ProtocolInstance* home() const { return home_; }

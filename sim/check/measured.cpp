@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/check/clients.hpp"
+#include "sim/check/held_writes.hpp"
 
 namespace netsplit {
 namespace {
@@ -18,6 +20,12 @@ bool takes_numbers(const HistoryKind& kind, std::uint8_t in_kind) {
   if (in_kind == Operation::kNotInKind) return !kind.refuses_others();
   const KnownOperation& known = kind.operations[in_kind];
   return known.at_first == Carries::number && known.at_last == Carries::number;
+}
+
+std::optional<std::int64_t> statistic_in(const Distribution& values, const MetricInfo& metric,
+                                         Statistic statistic) {
+  return metric.failures == MetricInfo::Failures::rank_last ? values.statistic_of_all(statistic)
+                                                            : values.statistic(statistic);
 }
 
 }  // namespace
@@ -37,6 +45,8 @@ Measured::Measured(std::shared_ptr<const Expectations> plan)
     histories_.back().tallies.resize(history.declared.metrics.size());
     histories_.back().parts.resize(history.parts.size(), {.tallies = histories_.back().tallies});
   }
+  for (const MetricInfo& metric : plan_->vocabulary->metrics())
+    if (metric.role == MetricRole::declined) declining_totals_.push_back(metric.of);
   const auto time_of = [](const WindowMoment& moment) {
     return moment.kind == WindowMoment::Kind::time ? moment.time : kForever;
   };
@@ -63,14 +73,49 @@ void Measured::add_to_periods(std::size_t slot, SimTime now, std::int64_t value,
   }
 }
 
-void Measured::add_latency_to_periods(const Operation& operation) {
+void Measured::add_latency(const Operation& operation, SimTime time, std::int64_t failures) {
+  const auto add = [&](Distribution& values) {
+    if (failures == 0) values.add((operation.ended - operation.invoked).count());
+    else values.add_failures(failures);
+  };
+  add(histories_[operation.history].all.latency);
+  add(histories_[operation.history].by_operation[operation.operation].latency);
   for (std::size_t p = 0; p < periods_.size(); ++p) {
     const MetricInfo& metric = plan_->vocabulary->metrics()[plan_->periods[p].first];
     if (metric.kind == MetricInfo::Kind::latency && metric.of == operation.history &&
-        plan_->periods[p].second.covers(operation.client) &&
+        plan_->periods[p].second.covers(operation.client) && periods_[p].from <= time &&
+        time < periods_[p].until &&
         (metric.operation == MetricInfo::kEveryOperation || metric.operation == operation.operation))
-      periods_[p].add(operation.ended, (operation.ended - operation.invoked).count());
+      add(periods_[p].values);
   }
+}
+
+/// A regular negative answer is an answer.
+void Measured::decline_last_failure() {
+  const Operation* const operation = operations_.find(std::exchange(last_failure_, kNoOperation));
+  if (operation == nullptr) return;
+  add_latency(*operation, operation->ended, -1);
+  operations_.set_declined(operation->id);
+}
+
+/// The run ends while a live client has waited long for this operation.
+void Measured::count_as_unanswered(const Operation& operation) {
+  add_latency(operation, operation.invoked, 1);
+  const Vocabulary& vocabulary = *plan_->vocabulary;
+  for (const LayerEntry& layer : vocabulary.group_of(operation.client)->layers) {
+    const Vocabulary::LayerHistory* const history = vocabulary.history_of(layer.id);
+    if (history == nullptr || history->history != operation.history) continue;
+    for (std::size_t m = 0; m < layer.protocol->measures.size(); ++m) {
+      if (layer.protocol->measures[m].role != MetricRole::response_time) continue;
+      const std::size_t slot = vocabulary.measure_of(layer.id, static_cast<std::uint8_t>(m));
+      add_measure(slot, kNoAnswer.count());
+      add_to_periods(slot, operation.invoked, kNoAnswer.count(), operation.client);
+    }
+  }
+}
+
+void Measured::note_stop(NodeId node, SimTime now) {
+  if (operations_.size() != 0) operations_.note_stop(node, now);
 }
 
 void Measured::begin(const World& world) {
@@ -112,18 +157,20 @@ bool Measured::add(const OperationRecord& record) {
   const bool had_ended = !is_new && known->outcome != Outcome::invoke;
   const bool was_discarded = !is_new && known->discarded;
   const Operation before = had_ended ? *known : Operation{};
-  const Operation& after = operations_.add(record, static_cast<std::uint16_t>(history),
-                                           static_cast<std::uint16_t>(operation), in_kind, static_cast<std::uint16_t>(part));
+  const Operation& after =
+      operations_.add(record, static_cast<std::uint16_t>(history), static_cast<std::uint16_t>(operation),
+                      in_kind, static_cast<std::uint16_t>(part));
   if (!findings_.empty()) findings_.clear();
   if (!spreads_.empty()) spreads_.clear();
   if (after.invoked < plan_->measure_from) return false;
   const bool has_ended = after.outcome != Outcome::invoke;
   if (is_new || has_ended != had_ended) {
-    count(histories_[history].all, after, after.outcome);
-    count(histories_[history].by_operation[operation], after, after.outcome);
+    count(histories_[history].all, after.outcome);
+    count(histories_[history].by_operation[operation], after.outcome);
     histories_[history].parts[after.part].invoked += is_new ? 1 : 0;
     histories_[history].parts[after.part].ok += after.acknowledged() ? 1 : 0;
-    if (after.outcome == Outcome::ok) add_latency_to_periods(after);
+    if (has_ended) add_latency(after, after.ended, after.acknowledged() ? 0 : 1);
+    last_failure_ = after.outcome == Outcome::fail ? after.id : kNoOperation;
   }
   if (has_ended && in_kind != Operation::kNotInKind) tally(before, after);
   return is_new || has_ended != had_ended || was_discarded != after.discarded;
@@ -141,13 +188,10 @@ void Measured::refuse(std::size_t history, bool always, const UserText& why) {
   histories_[history].is_beyond_judgement = true;
 }
 
-void Measured::count(Totals& totals, const Operation& operation, Outcome outcome) const {
+void Measured::count(Totals& totals, Outcome outcome) {
   switch (outcome) {
     case Outcome::invoke: ++totals.invoked; break;
-    case Outcome::ok:
-      ++totals.ok;
-      totals.latency.add((operation.ended - operation.invoked).count());
-      break;
+    case Outcome::ok: ++totals.ok; break;
     case Outcome::fail: ++totals.failed; break;
     case Outcome::info: ++totals.unknown; break;
     case Outcome::discard: break;
@@ -172,11 +216,19 @@ void Measured::tally(const Operation& before, const Operation& after) {
 void Measured::finish(const World& world, SimTime end) {
   end_ = end;
   findings_.clear();
+  operations_.for_each([&](const Operation& o) {
+    if (o.outcome == Outcome::invoke && o.invoked >= plan_->measure_from &&
+        end - o.invoked >= kShortestStall && operations_.waited_until(o, end) == end)
+      count_as_unanswered(o);
+  });
+  for (const OperationId write : unheld_writes(operations_, *plan_->vocabulary, world))
+    operations_.set_absent(write);
   for (const auto& [store, absent] : absent_writes(operations_, *plan_->vocabulary, world))
     for (const OperationId write : absent.writes) operations_.set_absent(write);
 }
 
 void Measured::add_total(std::size_t slot, std::int64_t amount) {
+  if (!declining_totals_.empty() && std::ranges::contains(declining_totals_, slot)) decline_last_failure();
   std::int64_t& total = totals_[slot];
   using Limits = std::numeric_limits<std::int64_t>;
   if (__builtin_add_overflow(total, amount, &total)) total = amount > 0 ? Limits::max() : Limits::min();
@@ -249,12 +301,14 @@ HistoryFinding Measured::covering_finding(const MetricInfo& metric) const {
       if (all.offenders.empty()) all.shown = own.shown;
       all.offenders.append_range(own.offenders);
       all.amounts.append_range(own.amounts);
-    } else if (!all.value || (metric.better == Better::more ? own.value < all.value : own.value > all.value)) {
+    } else if (!all.value ||
+               (metric.better == Better::more ? own.value < all.value : own.value > all.value)) {
       all = own;
     }
   }
   // A violation in one system decides, whatever the others did.
-  const bool is_violated = metric.type == ValueType::flag && all.value == (metric.better == Better::more ? 0 : 1);
+  const bool is_violated =
+      metric.type == ValueType::flag && all.value == (metric.better == Better::more ? 0 : 1);
   return is_decided || is_violated ? all : HistoryFinding{};
 }
 
@@ -301,7 +355,8 @@ const HistoryFinding& Measured::finding(std::size_t metric) const {
   if (histories_[info.of].is_beyond_judgement) return findings_[metric] = {};
   if (!info.covered.empty()) return findings_[metric] = covering_finding(info);
   const HistoryView view(operations_, info.of, plan_->measure_from, end_, calm_until_);
-  return findings_[metric] = plan_->vocabulary->declared(info).check(view.only_part(info.part.value_or(0)), CheckLimits{});
+  return findings_[metric] =
+             plan_->vocabulary->declared(info).check(view.only_part(info.part.value_or(0)), CheckLimits{});
 }
 
 bool Measured::checks_empty_history(std::size_t metric) const {
@@ -311,13 +366,14 @@ bool Measured::checks_empty_history(std::size_t metric) const {
   if (declared.type != ValueType::flag && declared.better != Better::less) return false;
   const History& history = histories_[info.of];
   if (info.part) return history.parts[*info.part].ok == 0;
-  return history.all.ok == 0 || std::ranges::any_of(history.parts, [](const History::Part& part) { return part.invoked != 0 && part.ok == 0; });
+  return history.all.ok == 0 || std::ranges::any_of(history.parts, [](const History::Part& part) {
+           return part.invoked != 0 && part.ok == 0;
+         });
 }
 
 const Operation* Measured::first_offender(std::size_t metric) const {
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
-  if (info.kind == MetricInfo::Kind::tally)
-    return operations_.find(tally_of(info).first);
+  if (info.kind == MetricInfo::Kind::tally) return operations_.find(tally_of(info).first);
   if (info.kind != MetricInfo::Kind::finding || finding(metric).offenders.empty()) return nullptr;
   return operations_.find(finding(metric).offenders.front());
 }
@@ -333,12 +389,14 @@ std::span<const OperationId> Measured::shown_operations(std::size_t metric) cons
 }
 
 std::optional<std::int64_t> Measured::statistic(std::size_t metric, Statistic statistic) const {
-  return distribution(metric).statistic(statistic);
+  return statistic_in(distribution(metric), plan_->vocabulary->metrics()[metric], statistic);
 }
 
 std::optional<std::int64_t> Measured::statistic(const operands::MetricStatistic& operand) const {
   if (!operand.period) return statistic(operand.metric, operand.statistic);
-  return operand.slot ? periods_[*operand.slot].values.statistic(operand.statistic) : std::nullopt;
+  if (!operand.slot) return {};
+  return statistic_in(periods_[*operand.slot].values, plan_->vocabulary->metrics()[operand.metric],
+                      operand.statistic);
 }
 
 const Distribution& Measured::spread(std::size_t metric) const {
@@ -349,7 +407,8 @@ const Distribution& Measured::spread(std::size_t metric) const {
     const HistoryMetric& declared = plan_->vocabulary->declared(info);
     // A throughput counts all systems together.
     for (std::size_t part = 0; part < (declared.is_throughput ? 1 : histories_[info.of].parts.size()); ++part)
-      for (const std::int64_t value : declared.measure(declared.is_throughput ? view : view.only_part(part))) known->second.add(value);
+      for (const std::int64_t value : declared.measure(declared.is_throughput ? view : view.only_part(part)))
+        known->second.add(value);
   }
   return known->second;
 }

@@ -50,7 +50,8 @@ class Measured {
     by.store = plan_->vocabulary->first_namesake(by.store);
     operations_.acknowledge(write, by);
   }
-  /// The run is over. Asks the primaries for their writes.
+  void note_stop(NodeId node, SimTime now);
+  /// The run is over. Asks the stores for their writes, and counts long waits as failures.
   void finish(const World& world, SimTime end);
   /// A value of measure number `slot` of the vocabulary.
   void add_measure(std::size_t slot, std::int64_t value) { measures_[slot].add(value); }
@@ -156,7 +157,10 @@ class Measured {
     }
   };
 
-  void add_latency_to_periods(const Operation& operation);
+  /// `failures` is 0 for an operation that has succeeded.
+  void add_latency(const Operation& operation, SimTime time, std::int64_t failures);
+  void decline_last_failure();
+  void count_as_unanswered(const Operation& operation);
   Duration held(std::size_t property, SimTime now) const;
   void note_first_time(Property& property, SimTime now) const;
   const Distribution& spread(std::size_t metric) const;
@@ -164,7 +168,7 @@ class Measured {
   const Tally& tally_of(const MetricInfo& metric) const;
   std::int64_t total_of(const MetricInfo& metric) const;
   HistoryFinding covering_finding(const MetricInfo& metric) const;
-  void count(Totals& totals, const Operation& operation, Outcome outcome) const;
+  static void count(Totals& totals, Outcome outcome);
   void tally(const Operation& before, const Operation& after);
   void refuse(std::size_t history, bool always, const UserText& why);
 
@@ -183,6 +187,10 @@ class Measured {
   /// By Vocabulary::totals().
   std::vector<std::int64_t> totals_;
   Operations operations_;
+  /// The slots of the totals with MetricRole::declined. Each addition means the operation that has just
+  /// failed.
+  std::vector<std::size_t> declining_totals_;
+  OperationId last_failure_ = kNoOperation;
   /// By metric: what was found out about the operations as they are. One simulation is one thread.
   mutable std::map<std::size_t, HistoryFinding> findings_;
   mutable std::map<std::size_t, Distribution> spreads_;

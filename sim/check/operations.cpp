@@ -55,7 +55,8 @@ const Operation& Operations::add(const OperationRecord& record, std::uint16_t hi
     if (entry.discarded && !entry.outranked && record.heard_sent > entry.discarded_time) set_kept(entry);
     if (const auto rank = ranks_.find(record.id); rank != ranks_.end()) {
       if (outcome == Outcome::ok) {
-        WriteRank& highest = highest_.try_emplace({entry.history, entry.part, entry.key}, rank->second).first->second;
+        WriteRank& highest =
+            highest_.try_emplace({entry.history, entry.part, entry.key}, rank->second).first->second;
         highest = std::max(highest, rank->second);
       }
       ranks_.erase(rank);
@@ -100,6 +101,14 @@ void Operations::acknowledge(OperationId write, const PrimaryTerm& by) {
   Operation& entry = table_.edit(write.index());
   entry.store = by.store;
   entry.is_by_replaced_primary = own->second <= entry.invoked_at;
+}
+
+SimTime Operations::waited_until(const Operation& operation, SimTime end) const {
+  if (operation.outcome != Outcome::invoke) return operation.ended;
+  const auto stops = stops_.find(operation.client);
+  if (stops == stops_.end()) return end;
+  const auto next = std::ranges::lower_bound(stops->second, operation.invoked);
+  return next == stops->second.end() ? end : *next;
 }
 
 Operations::Carried& Operations::carried_by(Operation& operation) {

@@ -6,6 +6,7 @@
 #include <memory>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "sim/base/ids.hpp"
 #include "sim/base/operation_value.hpp"
@@ -66,6 +67,8 @@ struct Operation {
   bool is_by_replaced_primary = false;
   /// The primary lacks it. Known only when the run is over.
   bool is_absent = false;
+  /// It failed with a regular negative answer, such as a lack of funds.
+  bool is_declined = false;
 
   /// For the enum with which a kind of history names its operations.
   template <class E>
@@ -98,6 +101,12 @@ class Operations {
   void acknowledge(OperationId write, const PrimaryTerm& by);
   void set_absent(OperationId write) { table_.edit(write.index()).is_absent = true; }
 
+  void set_declined(OperationId operation) { table_.edit(operation.index()).is_declined = true; }
+  /// The node has stopped, so it waits for none of its open operations any more.
+  void note_stop(NodeId node, SimTime time) { stops_[node].push_back(time); }
+  /// When its client stopped waiting: at its end, at the client's stop, or else at `end`. O(log n).
+  SimTime waited_until(const Operation& operation, SimTime end) const;
+
   /// What it began with, and what it ended with, where that is more than a whole number; else null.
   const OperationValue* argument(const Operation& operation) const {
     return operation.carried == 0 ? nullptr : carried_[operation.carried].argument.get();
@@ -127,6 +136,8 @@ class Operations {
   /// From 1 on. Most operations carry numbers alone and have no entry.
   Pages<Carried> carried_;
   std::uint64_t next_place_ = 0;
+  /// Ascending. Only nodes with a history have an entry.
+  std::map<NodeId, std::vector<SimTime>> stops_;
   /// The highest rank of an acknowledged write, by key. Empty where no store ranks its writes.
   std::map<Key, WriteRank> highest_;
   /// Of open operations: the highest rank of their key when they began, and the rank that they have

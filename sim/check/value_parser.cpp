@@ -136,7 +136,8 @@ NodeRanges ValueParser::nodes_in(std::string_view text, std::size_t offset) cons
             std::move(selection.error().hint));
   }
   const NodeSelection& nodes = selection.value();
-  const NodeRanges named = nodes.is_drawn() ? ranges_of(nodes.resolve(vocabulary_.seed())) : fixed_ranges(nodes);
+  const NodeRanges named =
+      nodes.is_drawn() ? ranges_of(nodes.resolve(vocabulary_.seed())) : fixed_ranges(nodes);
   return lookup_.home() == nullptr ? named : ranges_intersection(named, lookup_.home()->nodes);
 }
 

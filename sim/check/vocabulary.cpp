@@ -75,6 +75,10 @@ constexpr Text kMetricCpuWait{"time that events waited for the processor, on nod
 constexpr Text kMetricSeconds{"how long it has been true", "cuánto tiempo ha sido cierta"};
 constexpr Text kMetricAfter{"time from the first fault until it first became true",
                             "tiempo desde el primer fallo hasta que fue cierta por primera vez"};
+constexpr Text kMetricLatencyOfAll{"duration of operations; in a percentile, a failed one ranks last",
+                                   "duración de las operaciones; en un percentil, las fallidas van al final"};
+constexpr Text kMetricOkResponse{"response time of successful requests",
+                                 "tiempo de respuesta de las peticiones atendidas con éxito"};
 constexpr Text kMetricInvoked{"operations begun", "operaciones iniciadas"};
 constexpr Text kMetricOk{"operations that succeeded", "operaciones que terminaron con éxito"};
 constexpr Text kMetricFailed{"operations that certainly failed, without timeouts",
@@ -178,7 +182,8 @@ void Vocabulary::add_group(std::string name, NodeRange nodes, std::vector<LayerE
     add_to_instance(layer, name, nodes);
     const ProtocolInfo& protocol = *layer.protocol;
     if (namesakes_.size() <= layer.id.index()) namesakes_.resize(layer.id.index() + 1);
-    namesakes_[layer.id.index()] = first_layers_.try_emplace({layer.name, layer.instance}, layer.id).first->second;
+    namesakes_[layer.id.index()] =
+        first_layers_.try_emplace({layer.name, layer.instance}, layer.id).first->second;
     for (std::size_t i = 0; i < protocol.marks.size(); ++i) {
       const MarkRef mark{layer.id, static_cast<std::uint8_t>(i)};
       marks_.push_back({protocol.marks[i].name, layer.name, mark, &protocol});
@@ -187,7 +192,8 @@ void Vocabulary::add_group(std::string name, NodeRange nodes, std::vector<LayerE
       add_property({std::string(p.name), std::string(p.claim), p.says, p.better, &protocol, nullptr,
                     std::string(p.spanish), p.harm, p.role, std::string(p.name), layer.instance});
     for (const PairPropertyInfo& p : protocol.pair_properties)
-      add_property({p.name, "", p.says, p.better, &protocol, &p, p.spanish, p.harm, p.role, p.name, layer.instance});
+      add_property(
+          {p.name, "", p.says, p.better, &protocol, &p, p.spanish, p.harm, p.role, p.name, layer.instance});
     if (!protocol.history.empty()) add_history(layer, nodes);
     if (!protocol.measures.empty()) add_measures(layer);
     if (!protocol.totals.empty()) add_totals(layer);
@@ -256,7 +262,8 @@ void Vocabulary::add_history(const LayerEntry& layer, NodeRange nodes) {
     in_layer.operations.push_back(position);
   }
   std::vector<HistoryInfo::Part>& parts = histories_[history].parts;
-  in_layer.part = static_cast<std::size_t>(std::ranges::find(parts, layer.history_system, &HistoryInfo::Part::system) - parts.begin());
+  in_layer.part = static_cast<std::size_t>(
+      std::ranges::find(parts, layer.history_system, &HistoryInfo::Part::system) - parts.begin());
   if (in_layer.part == parts.size()) {
     parts.push_back({layer.history_system});
     if (in_layer.part == 1) add_part_metrics(history, 0);
@@ -287,8 +294,19 @@ void Vocabulary::add_kind(const std::string& kind, const std::string& spanish) {
 
 void Vocabulary::add_measures(const LayerEntry& layer) {
   if (measure_slots_.size() <= layer.id.index()) measure_slots_.resize(layer.id.index() + 1);
-  for (const Measure& measure : layer.protocol->measures)
+  for (const Measure& measure : layer.protocol->measures) {
     measure_slots_[layer.id.index()].push_back(add_measure(layer.name, measure));
+    if (measure.role != MetricRole::response_time || layer.protocol->appearance.role != NodeRole::client)
+      continue;
+    MetricInfo& of_all = metrics_[metric(fmt::format("{}.{}", layer.name, measure.name))];
+    of_all.failures = MetricInfo::Failures::rank_last;
+    MetricInfo of_answers = of_all;
+    of_answers.name = fmt::format("{}.ok.{}", layer.name, measure.name);
+    of_answers.help = kMetricOkResponse;
+    if (!of_answers.spanish.empty()) of_answers.spanish += " (con éxito)";
+    of_answers.failures = MetricInfo::Failures::left_out;
+    add_metric(std::move(of_answers));
+  }
 }
 
 /// The measure's slot: a new one, unless it is there under that name.
@@ -302,7 +320,8 @@ std::size_t Vocabulary::add_measure(std::string_view owner, const Measure& measu
   return measures_++;
 }
 
-/// One metric for all layers of an instance; under the protocol's name as well if another metric has the name.
+/// One metric for all layers of an instance; under the protocol's name as well if another metric has the
+/// name.
 void Vocabulary::add_totals(const LayerEntry& layer) {
   const ProtocolInfo& protocol = *layer.protocol;
   const auto [first, is_new] = first_totals_.emplace(layer.instance, totals_);
@@ -313,10 +332,25 @@ void Vocabulary::add_totals(const LayerEntry& layer) {
     const Total& total = protocol.totals[i];
     const auto [name, is_first] = total_names_.try_emplace({protocol.name, i}, total.name);
     if (is_first && metric(total.name) != metrics_.size()) name->second = protocol.name + "." + name->second;
-    MetricInfo info{name->second, MetricInfo::Kind::total, ValueType::number, total.unit, totals_++, 0, total.says,
-                    direction_of(total.better, total.harm), std::string(total.spanish), total.harm,
-                    std::string(total.mark), "", total.role, total.amount, "", layer.instance};
-    info.is_maximum = protocol.tag != nullptr && protocol.first_holding_total <= i && (i - protocol.first_holding_total) % kHoldingTotals == std::to_underlying(HoldingTotal::most);
+    MetricInfo info{name->second,
+                    MetricInfo::Kind::total,
+                    ValueType::number,
+                    total.unit,
+                    totals_++,
+                    0,
+                    total.says,
+                    direction_of(total.better, total.harm),
+                    std::string(total.spanish),
+                    total.harm,
+                    std::string(total.mark),
+                    "",
+                    total.role,
+                    total.amount,
+                    "",
+                    layer.instance};
+    info.is_maximum =
+        protocol.tag != nullptr && protocol.first_holding_total <= i &&
+        (i - protocol.first_holding_total) % kHoldingTotals == std::to_underlying(HoldingTotal::most);
     if (is_first) add_metric(std::move(info));
     else cover_total(metric(name->second), std::move(info));
   }
@@ -337,7 +371,10 @@ void Vocabulary::add_operation_metrics(const std::string& prefix, const std::str
   add("unknown", Kind::unknown, Unit::none, kMetricUnknown, " de final incierto");
   add("not-ok", Kind::not_ok, Unit::none, kMetricNotOk, " sin éxito");
   metrics_[metric(prefix + ".failed")].part_of = prefix + ".not-ok";
-  add("latency", Kind::latency, Unit::duration, kMetricLatency, ": latencia");
+  add("latency", Kind::latency, Unit::duration, kMetricLatencyOfAll, ": latencia");
+  metrics_[metric(prefix + ".latency")].failures = MetricInfo::Failures::rank_last;
+  add("ok.latency", Kind::latency, Unit::duration, kMetricLatency, " con éxito: latencia");
+  metrics_[metric(prefix + ".ok.latency")].failures = MetricInfo::Failures::left_out;
 }
 
 void Vocabulary::add_metric(MetricInfo metric) {

@@ -34,7 +34,7 @@ struct MetricInfo {
     failed,
     unknown,
     not_ok,   ///< failed and unknown
-    latency,  ///< of operations that ended ok; a distribution
+    latency,  ///< of operations; a distribution
     measure,  ///< `of`: a measure of protocols; a distribution
     total,    ///< `of`: a total of protocols, since measure-from
     tally,    ///< `of`: history, `operation`: position in HistoryKind::metrics, of one that counts
@@ -70,6 +70,9 @@ struct MetricInfo {
   std::vector<std::size_t> covered{};
   /// A total that covers others is their maximum, not their sum.
   bool is_maximum = false;
+  /// Of a latency that clients see. The metric with "ok" in its name has the same values, without the
+  /// failures.
+  enum class Failures : std::uint8_t { unknown, rank_last, left_out } failures = Failures::unknown;
 
   static constexpr std::size_t kEveryOperation = ~std::size_t{0};
   /// Has statistics (p99 …), no single value.
@@ -213,7 +216,9 @@ class Vocabulary {
   /// The nodes whose state or operations the metric measures. Nothing for a metric of the whole run.
   std::optional<NodeRanges> nodes_behind(std::size_t metric) const;
   /// Requires a layer that was added.
-  const ProtocolInstance& instance_of(LayerId layer) const { return instances_.at(layer_instances_[layer.index()]); }
+  const ProtocolInstance& instance_of(LayerId layer) const {
+    return instances_.at(layer_instances_[layer.index()]);
+  }
   /// The first layer of the same name and instance.
   LayerId first_namesake(LayerId layer) const { return namesakes_[layer.index()]; }
 

@@ -12,10 +12,13 @@ namespace {
 /// A property has a flag, its time, and the time until it first holds.
 constexpr std::size_t kPropertyMetrics = 3;
 
-std::string in_system(std::string_view name, std::string_view system) { return fmt::format("{}-in-{}", name, system); }
+std::string in_system(std::string_view name, std::string_view system) {
+  return fmt::format("{}-in-{}", name, system);
+}
 
 /// `stem` and `spanish_stem` are the beginnings of the metric's names. The system goes behind them.
-void name_for_system(MetricInfo& metric, const std::string& stem, const std::string& spanish_stem, const std::string& system) {
+void name_for_system(MetricInfo& metric, const std::string& stem, const std::string& spanish_stem,
+                     const std::string& system) {
   // The rule for undeclared harm reads the end of a name.
   if (metric.harm == Harm::by_name && stem.ends_with("-twice")) metric.harm = Harm::violation;
   metric.name = in_system(stem, system) + metric.name.substr(stem.size());
@@ -27,10 +30,15 @@ void name_for_system(MetricInfo& metric, const std::string& stem, const std::str
 
 void Vocabulary::add_to_instance(LayerEntry& layer, const std::string& group, NodeRange nodes) {
   if (layer.instance == kNoLayer) {
-    const auto known = std::ranges::find_if(instances_, [&](const auto& one) { return one.second.protocol == layer.protocol.get(); });
+    const auto known = std::ranges::find_if(
+        instances_, [&](const auto& one) { return one.second.protocol == layer.protocol.get(); });
     layer.instance = known == instances_.end() ? layer.id : known->first;
   }
-  ProtocolInstance& instance = instances_.try_emplace(layer.instance, ProtocolInstance{layer.protocol.get(), layer.instance, layer.system.empty() ? group : layer.system}).first->second;
+  ProtocolInstance& instance =
+      instances_
+          .try_emplace(layer.instance, ProtocolInstance{layer.protocol.get(), layer.instance,
+                                                        layer.system.empty() ? group : layer.system})
+          .first->second;
   instance.nodes = ranges_union(instance.nodes, {nodes});
   if (layer_instances_.size() <= layer.id.index()) layer_instances_.resize(layer.id.index() + 1);
   layer_instances_[layer.id.index()] = layer.instance;
@@ -68,11 +76,13 @@ void Vocabulary::cover_property(std::size_t known, PropertyInfo next) {
   const bool is_second = all.instance != kNoLayer;
   // The new metrics begin with the plain names.
   if (is_second) separate(known);
-  else for (std::size_t m = known; m < known + kPropertyMetrics; ++m) metric_by_name_.erase(metrics_[m].name);
+  else
+    for (std::size_t m = known; m < known + kPropertyMetrics; ++m) metric_by_name_.erase(metrics_[m].name);
   const std::size_t added = add_property_metrics(std::move(next));
   separate(added);
 
-  const std::string claim = fmt::format("{} {} {}", is_second ? metrics_[known].name : all.claim, all.better == Better::more ? "and" : "or", metrics_[added].name);
+  const std::string claim = fmt::format("{} {} {}", is_second ? metrics_[known].name : all.claim,
+                                        all.better == Better::more ? "and" : "or", metrics_[added].name);
   all.pairs = nullptr;
   all.instance = kNoLayer;
   const std::size_t covering = is_second ? add_property_metrics(std::move(all)) : known;
@@ -107,7 +117,8 @@ std::optional<NodeRanges> Vocabulary::nodes_behind(std::size_t metric) const {
   if (info.part) return histories_[info.of].parts[*info.part].nodes;
   NodeRanges nodes;
   if (!info.covered.empty()) {
-    for (const std::size_t covered : info.covered) nodes = ranges_union(nodes, nodes_behind(covered).value_or(NodeRanges{}));
+    for (const std::size_t covered : info.covered)
+      nodes = ranges_union(nodes, nodes_behind(covered).value_or(NodeRanges{}));
   } else if (info.kind == MetricInfo::Kind::measure) {
     for (const GroupEntry& group : groups_)
       if (is_measured_at(info, {group.nodes.first})) nodes = ranges_union(nodes, {group.nodes});
@@ -120,7 +131,8 @@ std::optional<NodeRanges> Vocabulary::nodes_behind(std::size_t metric) const {
 void Vocabulary::add_part_metrics(std::size_t history, std::size_t part) {
   for (const HistoryMetric& declared : histories_[history].declared.metrics) {
     const std::size_t all = metric(declared.name);
-    if (metrics_[all].kind != MetricInfo::Kind::tally && metrics_[all].kind != MetricInfo::Kind::finding) continue;
+    if (metrics_[all].kind != MetricInfo::Kind::tally && metrics_[all].kind != MetricInfo::Kind::finding)
+      continue;
     MetricInfo own = metrics_[all];
     own.covered.clear();
     own.part = part;

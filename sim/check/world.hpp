@@ -83,6 +83,8 @@ class World {
   /// the node is down: read() makes it.
   virtual const NodeSet* nodes(NodeId, FieldRef) const { return nullptr; }
   virtual bool is_up(NodeId node) const = 0;
+  /// Whether a node that is down will start without its durable state.
+  virtual bool has_lost_disk(NodeId) const { return false; }
   /// A total since the start of the run, by MessageCounter (in_flight: how many there are now).
   virtual std::int64_t counter(std::size_t index) const = 0;
   /// The object that a layer's population hands out for a node; null while the node or the layer does not run

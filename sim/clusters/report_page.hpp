@@ -22,7 +22,6 @@ struct ReportField {
   std::string_view key{};
 };
 
-
 /// The text of sim/clusters/report.css. The build compiles it in.
 std::string_view report_style();
 

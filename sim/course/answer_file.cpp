@@ -104,11 +104,11 @@ UserText verdict_words(const Prediction& prediction) {
 std::string answer_row(const std::string& who, const std::string& scenario, const Prediction& prediction,
                        Language language, const UserText& remark = {}) {
   const GivenAnswer& given = prediction.given;
-  return csv_line(
-      {who, scenario, duration_text(given.at, language), given.question.in(language),
-       given.answer.in(language), with_remark(verdict_words(prediction), remark).in(language), given.right_answer.in(language),
-       given.run ? hex_groups(*given.run) : "", given.question_id, given.option_id},
-      language);
+  return csv_line({who, scenario, duration_text(given.at, language), given.question.in(language),
+                   given.answer.in(language), with_remark(verdict_words(prediction), remark).in(language),
+                   given.right_answer.in(language), given.run ? hex_groups(*given.run) : "",
+                   given.question_id, given.option_id},
+                  language);
 }
 
 /// The oldest tables have no ids.
@@ -161,14 +161,16 @@ bool is_answer_table(std::string_view text) {
   return std::ranges::any_of(csv_rows(text), [](const Cells& row) { return column_places(row).has_value(); });
 }
 
-std::string with_earlier_answers(const std::string& table, const std::vector<SavedAnswer>& earlier, Language language) {
+std::string with_earlier_answers(const std::string& table, const std::vector<SavedAnswer>& earlier,
+                                 Language language) {
   Problems ignored;
   std::vector<SavedAnswer> rows = read_answer_text(table, "", ignored);
   const std::string who = rows.empty() ? "" : rows.front().who;
   bool has_added = false;
   for (const SavedAnswer& old : earlier) {
     if (old.given.answer.empty()) continue;
-    const auto same = std::ranges::find_if(rows, [&](const SavedAnswer& row) { return is_same_question(row, old); });
+    const auto same =
+        std::ranges::find_if(rows, [&](const SavedAnswer& row) { return is_same_question(row, old); });
     if (same != rows.end() && !same->given.answer.empty()) continue;
     SavedAnswer& kept = same == rows.end() ? rows.emplace_back() : *same;
     kept = old;
@@ -178,7 +180,8 @@ std::string with_earlier_answers(const std::string& table, const std::vector<Sav
   if (!has_added) return table;
   std::string text = answer_head(language);
   for (const SavedAnswer& row : rows)
-    text += answer_row(row.who, row.scenario, {row.given, row.is_earlier}, language, row.is_late ? say(answer_words::afterwards) : UserText{});
+    text += answer_row(row.who, row.scenario, {row.given, row.is_earlier}, language,
+                       row.is_late ? say(answer_words::afterwards) : UserText{});
   return text;
 }
 

@@ -47,7 +47,8 @@ std::vector<SavedAnswer> read_answer_text(const std::optional<std::string>& text
 /// Whether the text has the row of titles of such a table.
 bool is_answer_table(std::string_view text);
 /// Adds to `table` the answers of `earlier` that it lacks. O(rows²).
-std::string with_earlier_answers(const std::string& table, const std::vector<SavedAnswer>& earlier, Language language);
+std::string with_earlier_answers(const std::string& table, const std::vector<SavedAnswer>& earlier,
+                                 Language language);
 /// A lesson's table has about 1 kB. Unit: bytes.
 inline constexpr std::size_t kLargestTable = 4'000'000;
 

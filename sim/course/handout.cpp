@@ -223,7 +223,8 @@ void take_answers(Progress& progress, const Handout& handout, const std::vector<
     for (const Handout::Field& field : task.fields)
       for (const SavedAnswer& row : rows) {
         if (!row.is_exercise() || row.given.question_id != field.id || row.given.answer.empty()) continue;
-        const auto option = field.kind == Handout::Field::Kind::choice ? option_by_words(field, row.given) : std::nullopt;
+        const auto option =
+            field.kind == Handout::Field::Kind::choice ? option_by_words(field, row.given) : std::nullopt;
         keep_answer(progress, handout, field, option ? option_answer(field, *option) : row.given);
       }
 }

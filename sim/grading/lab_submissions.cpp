@@ -162,7 +162,9 @@ std::set<std::string> folders_without_files(const std::string& place, const std:
   std::error_code none;
   for (const auto& entry : fs::directory_iterator(place, none))
     if (entry.is_directory(none) && !is_tool_folder(entry.path().filename()) &&
-        std::ranges::none_of(outputs, [&](const std::string& output) { return is_inside(fs::path(output) / "file", entry.path()); }))
+        std::ranges::none_of(outputs, [&](const std::string& output) {
+          return is_inside(fs::path(output) / "file", entry.path());
+        }))
       folders.insert(entry.path().filename());
   for (const FoundFile& file : files) folders.erase(file.parts.front());
   return folders;
@@ -192,12 +194,14 @@ void note_twins(std::vector<LabSubmission>& all) {
 
 }  // namespace
 
-std::vector<LabSubmission> find_lab_submissions(const std::string& place, const std::vector<std::string>& outputs) {
+std::vector<LabSubmission> find_lab_submissions(const std::string& place,
+                                                const std::vector<std::string>& outputs) {
   std::vector<FoundFile> files;
   std::vector<std::string> inner = outputs;
   std::erase_if(inner, [&](const std::string& output) { return !is_inside(output, place); });
   course::visit_files(place, {true, is_tool_folder}, [&](const course::StoredFile& stored) {
-    if (std::ranges::any_of(inner, [&](const std::string& output) { return is_inside(stored.path, output); })) return;
+    if (std::ranges::any_of(inner, [&](const std::string& output) { return is_inside(stored.path, output); }))
+      return;
     if (FoundFile file = found_file(stored); !file.parts.empty() && !is_system_file(file.parts.back()))
       files.push_back(std::move(file));
   });

@@ -26,6 +26,7 @@ struct LabSubmission {
 
 /// Each file, folder or ZIP file at the top of `place` is one submission. In a platform's download, the name
 /// in the path decides. Leaves out the folders `outputs`. The result is sorted by name. Throws BadInput.
-std::vector<LabSubmission> find_lab_submissions(const std::string& place, const std::vector<std::string>& outputs);
+std::vector<LabSubmission> find_lab_submissions(const std::string& place,
+                                                const std::vector<std::string>& outputs);
 
 }  // namespace netsplit::grading

@@ -39,8 +39,8 @@ constexpr Text kBreakIsMeantHint{"to hunt for its condition anyway, use --break 
 constexpr std::string_view kModes[] = {"always", "never", "eventually", "finally", "at"};
 constexpr std::string_view kWindow[] = {"from", "until", "by", "within", "after", "despite"};
 /// Keys that a small scenario does not need: they are for people, or have been applied already.
-constexpr std::string_view kLeftOut[] = {"$schema",  "title",   "about",  "sources",   "params",
-                                         "variants", "sample",  "seed",   "bookmarks", "words",
+constexpr std::string_view kLeftOut[] = {"$schema",  "title",   "about",   "sources",   "params",
+                                         "variants", "sample",  "seed",    "bookmarks", "words",
                                          "headline", "subject", "diagram", "written-by"};
 
 template <class Words>

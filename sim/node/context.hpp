@@ -7,6 +7,7 @@
 #include <type_traits>
 
 #include "sim/base/because.hpp"
+#include "sim/base/display.hpp"
 #include "sim/base/lane.hpp"
 #include "sim/base/operation_value.hpp"
 #include "sim/base/random.hpp"
@@ -290,6 +291,8 @@ class Context : public causes::CauseContext {
         {.kind = Effect::Kind::measure, .index = static_cast<std::uint8_t>(measure), .a = value});
   }
   void measure(std::size_t measure, Duration value) { this->measure(measure, value.count()); }
+  /// A request has failed. It ranks above all values of that measure, which must be a client's response time.
+  void measure_failure(std::size_t measure) { this->measure(measure, kNoAnswer); }
 
   /// Adds to the total at that position in P::totals, in the base unit of its unit; less than 0 takes away.
   void add(std::size_t total, std::int64_t amount) {

@@ -310,6 +310,8 @@ template <class P>
                   requires std::is_same_v<decltype(p.kept_writes()), std::optional<KeptWrites>>;
                 })
     info.kept_writes = [](const void* p) { return static_cast<const P*>(p)->kept_writes(); };
+  if constexpr (requires(const P& p) { requires std::is_same_v<decltype(p.held_values()), HeldValues>; })
+    info.held_values = [](const void* p) { return static_cast<const P*>(p)->held_values(); };
   if constexpr (requires { info.model_limits = P::model_limits; }) info.model_limits = P::model_limits;
   if constexpr (requires { info.resources = P::resources; }) info.resources = P::resources;
   if constexpr (requires { info.stored = P::stored; }) info.stored = P::stored;

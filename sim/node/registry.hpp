@@ -203,6 +203,8 @@ struct ProtocolInfo {
   /// Reads the object that `observations` read. Returns nothing for a node that is not a primary. May be
   /// null.
   std::optional<KeptWrites> (*kept_writes)(const void*) = nullptr;
+  /// The same for a store without a primary. May be null.
+  HeldValues (*held_values)(const void*) = nullptr;
 };
 
 /// Whether a list of ports or services has one of this name.

@@ -6,6 +6,7 @@
 #include <map>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 #include <vector>
 
 #include "sim/base/better.hpp"
@@ -122,6 +123,9 @@ struct KeptWrites {
   /// The node is no primary, but could become one. Its writes count only if the store has no primary.
   bool is_standby = false;
 };
+
+/// The keys and values that a node of a store has. A key may come several times.
+using HeldValues = std::vector<std::pair<std::int64_t, std::int64_t>>;
 
 /// Another protocol that a protocol depends on, on any node. `run`, `check` and `compare` warn if it is not
 /// met.

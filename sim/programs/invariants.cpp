@@ -10,7 +10,8 @@ namespace {
 
 constexpr Text kNoInvariantField{"the invariant {} names {}, which is no declared field",
                                  "el invariante {} nombra {}, que no es un campo declarado"};
-constexpr Text kNoInvariantMark{"the invariant {} names the mark {}, which is not declared", "el invariante {} nombra la marca {}, que no está declarada"};
+constexpr Text kNoInvariantMark{"the invariant {} names the mark {}, which is not declared",
+                                "el invariante {} nombra la marca {}, que no está declarada"};
 constexpr Text kInvariantKey{
     "the invariant {} has the unknown key {}; the keys are says, never, both, same, different and tested-by",
     "el invariante {} tiene la clave desconocida {}; las claves son says, never, both, same, different y tested-by"};
@@ -52,7 +53,8 @@ std::uint64_t stamp_of_fields(const void* node) {
 
 void add_invariant(const std::string& name, const Line& invariant, const Declared& declared,
                    ProtocolInfo& info) {
-  constexpr std::string_view kKeys[] = {"says", "never", "both", "same", "different", "tested-by", "tested_by"};
+  constexpr std::string_view kKeys[] = {"says",      "never",     "both",     "same",
+                                        "different", "tested-by", "tested_by"};
   for (const auto& member : invariant.items())
     if (!std::ranges::contains(kKeys, member.key())) reject(kInvariantKey, name, shown(member.key()));
   const auto fields_at = [&](const char* key) {
@@ -82,11 +84,12 @@ void add_invariant(const std::string& name, const Line& invariant, const Declare
                                     .harm = Harm::violation});
   }
   // Python and Elixir write keys with underscores.
-  std::string mark = user_text(part_of(invariant, invariant.contains("tested_by") ? "tested_by" : "tested-by")).en;
+  std::string mark =
+      user_text(part_of(invariant, invariant.contains("tested_by") ? "tested_by" : "tested-by")).en;
   std::ranges::replace(mark, '_', '-');
   if (!mark.empty() && !has_name(info.marks, mark)) reject(kNoInvariantMark, name, shown(mark));
-  info.invariants.push_back(
-      {lasting_text(name).en, lasting_text(never).en, lasting_text(part_of(invariant, "says")), "", lasting_text(mark).en});
+  info.invariants.push_back({lasting_text(name).en, lasting_text(never).en,
+                             lasting_text(part_of(invariant, "says")), "", lasting_text(mark).en});
 }
 
 }  // namespace netsplit::programs

@@ -11,6 +11,8 @@ namespace {
 constexpr Text kAmountLasted{"{0} for {1}", "{0} durante {1}"};
 constexpr Text kAmountPlain{"{0}: {1}", "{0}: {1}"};
 constexpr Text kMainUntilEnd{"{}, until the end", "{}, hasta el final"};
+constexpr Text kNoAnswerAtP99{"p99: no answer", "p99: sin respuesta"};
+constexpr Text kLongestAndTotal{"{0} at a time, {1} in all", "{0} seguidos, {1} en total"};
 constexpr Text kEndsInState{"at the end: {}", "al final: {}"};
 constexpr Text kRequestsFail{"{} of {} {1:request|requests} {0:fails|fail}",
                              "{0:falla|fallan} {0} de {1} {1:petición|peticiones}"};
@@ -53,7 +55,8 @@ const MetricInfo* declaration_of(const batch::MeasureEntry& entry, const Bluepri
 UserText with_system(const UserText& text, const batch::MeasureEntry& entry, const Blueprint& blueprint) {
   constexpr Text kInSystem{"{0} in {1}", "{0} en {1}"};
   const MetricInfo* const metric = declaration_of(entry, blueprint);
-  return text.empty() || metric == nullptr || metric->system.empty() ? text : say(kInSystem, text, metric->system);
+  return text.empty() || metric == nullptr || metric->system.empty() ? text
+                                                                     : say(kInSystem, text, metric->system);
 }
 
 }  // namespace
@@ -68,9 +71,11 @@ const batch::MeasureEntry* leading_state(const RunEnding& ending) {
 
 UserText amount_text(const RunEnding& ending, const RunEnding::Amount& amount, const Blueprint& blueprint) {
   const batch::MeasureEntry& entry = ending.entry(amount);
-  const UserText value = entry.unit == Unit::duration && harm_of(entry) == Harm::none
-                             ? both(to_three_digits(Duration{amount.value}))
-                             : measured_text(entry, amount.value, blueprint);
+  UserText value = entry.unit == Unit::duration && harm_of(entry) == Harm::none
+                       ? both(to_three_digits(Duration{amount.value}))
+                       : measured_text(entry, amount.value, blueprint);
+  if (amount == ending.outage && ending.longest_outage)
+    value = say(kLongestAndTotal, both(to_three_digits(*ending.longest_outage)), value);
   if (entry.meaning.kind == batch::MeasureKind::state_time)
     return say(kAmountLasted, plain_name(entry), value);
   if (const MetricInfo* const metric = declaration_of(entry, blueprint);
@@ -88,7 +93,9 @@ UserText main_result_text(const RunEnding& ending, const Blueprint& blueprint) {
     return ending.longest_trouble ? amount_text(ending, *ending.longest_trouble, blueprint) : UserText{};
   const batch::MeasureEntry& entry = (*ending.measures)[main.measure];
   UserText text;
-  if (!main.value) text = say(main.declared.otherwise);
+  if (!main.value && entry.meaning.may_lack_answer() && ending.requests.not_ok + ending.requests.waiting > 0)
+    text = say(kNoAnswerAtP99);
+  else if (!main.value) text = say(main.declared.otherwise);
   else if (main.declared.kind == MainResult::Kind::total && *main.value == 0)
     text = say(main.declared.otherwise);
   else if (entry.unit != Unit::duration)
@@ -120,7 +127,7 @@ UserText ending_text(const RunEnding& ending, const Blueprint& blueprint) {
                              ending.main->value == 0 && !ending.main->is_only_start && !ending.main->beside;
   // Beside failed requests, the time in another state would be read as the length of the outage.
   const bool would_mislead = ending.main && ending.main->is_only_start && ending.requests.not_ok > 0;
-  // A percentile counts only the answers, so it follows an outage.
+  // An outage says more than a percentile.
   const bool comes_last = ending.outage && ending.main && ending.main->declared.kind == MainResult::Kind::p99;
   UserText text =
       is_uneventful || would_mislead || comes_last ? UserText{} : main_result_text(ending, blueprint);

@@ -25,6 +25,7 @@ void Calls::note_effect(RunState& run, const Effect& e, NodeId node, LayerId lay
     note.node = node;
     return run.note(note);
   }
+  if (e.kind == Effect::Kind::measure && e.a == kNoAnswer.count()) return;
   if (e.kind == Effect::Kind::measure || e.kind == Effect::Kind::total)
     return run.note({.kind = e.kind == Effect::Kind::total ? NoteKind::added : NoteKind::measured,
                      .index = e.index,

@@ -58,11 +58,13 @@ Formation::Formation(const Blueprint& blueprint) : blueprint_(blueprint) {
   for (std::size_t layer = 0; layer < blueprint.protocols.size(); ++layer) {
     const ProtocolInfo& protocol = *blueprint.protocols[layer];
     const Group& group = blueprint.scenario.groups[blueprint.wiring->layers[layer].group.index()];
-    const auto field = std::ranges::find(protocol.observations, protocol.formed.field, &ObservationInfo::name);
+    const auto field =
+        std::ranges::find(protocol.observations, protocol.formed.field, &ObservationInfo::name);
     if (group.absent || field == protocol.observations.end()) continue;
     for (std::uint32_t i = 0; i < group.count; ++i)
-      starting_[NodeId{group.first.value + i}] = {LayerId{static_cast<std::uint16_t>(layer)},
-                                                  static_cast<std::uint16_t>(field - protocol.observations.begin())};
+      starting_[NodeId{group.first.value + i}] = {
+          LayerId{static_cast<std::uint16_t>(layer)},
+          static_cast<std::uint16_t>(field - protocol.observations.begin())};
   }
 }
 
@@ -74,13 +76,15 @@ NodeSet Formation::starting() const {
 
 bool Formation::is_complete_in(const Simulation& simulation) const {
   return std::ranges::all_of(starting_, [&](const auto& member) {
-    return simulation.object(member.first, member.second.layer) != nullptr && has_formed(simulation, member.first, member.second);
+    return simulation.object(member.first, member.second.layer) != nullptr &&
+           has_formed(simulation, member.first, member.second);
   });
 }
 
 bool Formation::run_until(SimTime end) {
   try {
-    while (!starting_.empty() && now_ < end) advance(std::min(end, now_ + std::max(kLookEvery, (now_ - kStart) / 100)));
+    while (!starting_.empty() && now_ < end)
+      advance(std::min(end, now_ + std::max(kLookEvery, (now_ - kStart) / 100)));
   } catch (const CheckFailed&) {
     starting_.clear();
   }
@@ -110,7 +114,8 @@ void Formation::advance(SimTime until) {
   now_ = until;
   while (calm_->run(~std::uint64_t{0}, until) == Simulation::State::running && calm_->now() < until) {
   }
-  std::erase_if(starting_, [this](const auto& member) { return has_formed(*calm_, member.first, member.second); });
+  std::erase_if(starting_,
+                [this](const auto& member) { return has_formed(*calm_, member.first, member.second); });
 }
 
 std::optional<LateCluster> late_cluster(const Simulation& simulation) {
@@ -120,7 +125,8 @@ std::optional<LateCluster> late_cluster(const Simulation& simulation) {
   Formation formation(blueprint);
   const Receipt* const fault = first_fault_of(formation.starting(), simulation);
   const SimTime due = fault == nullptr ? blueprint.end() : fault->first_begin;
-  if (simulation.oddities().formed_by <= due || (fault == nullptr && formation.is_complete_in(simulation)) || formation.run_until(due))
+  if (simulation.oddities().formed_by <= due || (fault == nullptr && formation.is_complete_in(simulation)) ||
+      formation.run_until(due))
     return {};
   LateCluster late{.nodes = formation.starting(), .protocol = &formation.protocol()};
   if (fault == nullptr || !formation.run_until(blueprint.end())) {

@@ -20,7 +20,9 @@ class Formation {
   /// The members that have not reached their state yet.
   NodeSet starting() const;
   /// Requires a starting node.
-  const ProtocolInfo& protocol() const { return *blueprint_.protocols[starting_.begin()->second.layer.index()]; }
+  const ProtocolInfo& protocol() const {
+    return *blueprint_.protocols[starting_.begin()->second.layer.index()];
+  }
   /// Whether all starting members have their state in this run now.
   bool is_complete_in(const Simulation& simulation) const;
 

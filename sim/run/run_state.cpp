@@ -49,6 +49,7 @@ void RunState::set_status(NodeId node, NodeStatus status) {
   nodes.set_status(node, status);
   stacks.touch_all();
   if (was_up != nodes.is_up(node)) machines.set_up(node, !was_up);
+  if (was_up && !nodes.is_up(node)) judge.on_stop(node, now());
 }
 
 void RunState::resize(NodeId node, std::size_t size) {

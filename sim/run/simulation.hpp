@@ -98,6 +98,7 @@ class Simulation final : public World {
   std::int64_t number(NodeId node, FieldRef field) const override;
   const NodeSet* nodes(NodeId node, FieldRef field) const override;
   bool is_up(NodeId node) const override { return run_.nodes.is_up(node); }
+  bool has_lost_disk(NodeId node) const override { return run_.nodes.has_lost_disk(node); }
   std::int64_t counter(std::size_t index) const override;
   const void* object(NodeId node, LayerId layer) const override;
   const void* last_object(NodeId node, LayerId layer) const override;

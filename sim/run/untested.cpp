@@ -30,7 +30,8 @@ bool may_be_intended(Drop drop, const Simulation& simulation) {
 /// The unconnected systems of a scenario, each named by its first group.
 class SeparateSystems {
  public:
-  explicit SeparateSystems(const Blueprint& blueprint) : blueprint_(blueprint), roots_(connected_groups(blueprint.scenario)) {}
+  explicit SeparateSystems(const Blueprint& blueprint)
+      : blueprint_(blueprint), roots_(connected_groups(blueprint.scenario)) {}
 
   using Set = std::set<std::size_t>;
 
@@ -74,14 +75,17 @@ class SeparateSystems {
       const auto nodes = nodes_read_by(operand);
       reads = reads || !nodes;
       for (const NodeRange& range : nodes.value_or(NodeRanges{}))
-        for (NodeId node = range.first; node.value < range.end(); node = NodeId{group_of(node).nodes().end()}) note(node);
+        for (NodeId node = range.first; node.value < range.end(); node = NodeId{group_of(node).nodes().end()})
+          note(node);
     };
     walk(watch.claim, look, [](const facts::Quantified&) {});
     return reads;
   }
 
  private:
-  const Group& group_of(NodeId node) const { return blueprint_.scenario.groups[blueprint_.group_of[node.index()].index()]; }
+  const Group& group_of(NodeId node) const {
+    return blueprint_.scenario.groups[blueprint_.group_of[node.index()].index()];
+  }
 
   /// Nothing: the operand concerns the whole run.
   std::optional<NodeRanges> nodes_read_by(const Operand& operand) const {
@@ -90,13 +94,17 @@ class SeparateSystems {
     const auto add_places = [&](const std::vector<operands::ItsField::Place>& places) {
       for (const operands::ItsField::Place& place : places) nodes.push_back(place.nodes);
     };
-    if (const auto* field = std::get_if<operands::NodeField>(&operand.source)) nodes.push_back({field->node, 1});
+    if (const auto* field = std::get_if<operands::NodeField>(&operand.source))
+      nodes.push_back({field->node, 1});
     if (const auto* its = std::get_if<operands::ItsField>(&operand.source)) add_places(its->places);
     if (const auto* distinct = std::get_if<operands::Distinct>(&operand.source)) add_places(distinct->places);
     if (const auto* count = std::get_if<operands::MarkCount>(&operand.source))
-      for (const MarkRef& mark : count->marks) nodes.push_back({blueprint_.wiring->layers[mark.layer.index()].first, 1});
-    if (const auto* value = std::get_if<operands::MetricValue>(&operand.source)) return vocabulary.nodes_behind(value->metric);
-    if (const auto* statistic = std::get_if<operands::MetricStatistic>(&operand.source)) return vocabulary.nodes_behind(statistic->metric);
+      for (const MarkRef& mark : count->marks)
+        nodes.push_back({blueprint_.wiring->layers[mark.layer.index()].first, 1});
+    if (const auto* value = std::get_if<operands::MetricValue>(&operand.source))
+      return vocabulary.nodes_behind(value->metric);
+    if (const auto* statistic = std::get_if<operands::MetricStatistic>(&operand.source))
+      return vocabulary.nodes_behind(statistic->metric);
     return nodes;
   }
 
@@ -107,12 +115,13 @@ class SeparateSystems {
 /// Whether only a timeout tells the other nodes of this step.
 bool needs_timeout(const Verb& verb) {
   const VerbEffect effect = effect_of(verb);
-  return effect == VerbEffect::cuts_links || effect == VerbEffect::holds_messages || effect == VerbEffect::stops_nodes ||
-         effect == VerbEffect::pauses_nodes;
+  return effect == VerbEffect::cuts_links || effect == VerbEffect::holds_messages ||
+         effect == VerbEffect::stops_nodes || effect == VerbEffect::pauses_nodes;
 }
 
 /// The systems that may not have reacted by the end of the run.
-SeparateSystems::Set still_reacting(const SeparateSystems& systems, const ResolvedStep& step, SimTime begin, SimTime end) {
+SeparateSystems::Set still_reacting(const SeparateSystems& systems, const ResolvedStep& step, SimTime begin,
+                                    SimTime end) {
   SeparateSystems::Set struck = systems.struck_by(step);
   std::erase_if(struck, [&](std::size_t system) { return systems.reaction_in(system) <= end - begin; });
   return struck;
@@ -143,11 +152,13 @@ class UntestedPasses {
     if (spec.instance == kNoLayer || is_meant(Mistake::idle_invariant)) return {};
     const Vocabulary& vocabulary = *blueprint_.expectations->vocabulary;
     const ProtocolInstance& instance = vocabulary.instance_of(spec.instance);
-    const Invariant& invariant = *std::ranges::find(instance.protocol->invariants, spec.name, &Invariant::name);
+    const Invariant& invariant =
+        *std::ranges::find(instance.protocol->invariants, spec.name, &Invariant::name);
     if (invariant.tested_by.empty()) return {};
     std::int64_t marks = 0;
     for (const auto& [mark, tally] : simulation_.tallies())
-      if (&vocabulary.instance_of(mark.layer) == &instance && instance.protocol->marks[mark.mark].name == invariant.tested_by)
+      if (&vocabulary.instance_of(mark.layer) == &instance &&
+          instance.protocol->marks[mark.mark].name == invariant.tested_by)
         marks += static_cast<std::int64_t>(tally.count);
     if (marks >= (invariant.needs_all_nodes ? size_of(instance.nodes) : 1)) return {};
     return Untested{e, Mistake::idle_invariant};
@@ -165,18 +176,27 @@ class UntestedPasses {
     if (expectation.whatever_faults_did) return {};
     if (is_late) return Untested{e, Mistake::early_fault, late_->fault};
     if (!idle_link_rules(simulation_).empty()) return Untested{e, Mistake::idle_link_rule};
-    if (std::ranges::any_of(kConfiguredDrops, [&](Drop drop) { return has_undeliverable(simulation_, drop); }))
+    if (std::ranges::any_of(kConfiguredDrops,
+                            [&](Drop drop) { return has_undeliverable(simulation_, drop); }))
       return Untested{e, Mistake::undeliverable};
     for (const Oddities::Limit& met : simulation_.oddities().limits)
-      if (!is_meant(Mistake::model_limit) && systems().is_read(systems().of({met.node}), watch)) return Untested{e, Mistake::model_limit};
-    const bool lasts_to_the_end = !expectation.window.ends_before_the_run() &&
-        (expectation.mode == ExpectationSpec::Mode::never || expectation.mode == ExpectationSpec::Mode::always);
+      if (!is_meant(Mistake::model_limit) && systems().is_read(systems().of({met.node}), watch))
+        return Untested{e, Mistake::model_limit};
+    const bool lasts_to_the_end =
+        !expectation.window.ends_before_the_run() && (expectation.mode == ExpectationSpec::Mode::never ||
+                                                      expectation.mode == ExpectationSpec::Mode::always);
     if (!lasts_to_the_end || is_meant(Mistake::short_run)) return {};
     for (const Receipt& receipt : simulation_.receipts()) {
-      if (receipt.begun != 1 || receipt.last_end != kForever || !needs_timeout(simulation_.step_of(receipt.fault).verb)) continue;
-      const ResolvedStep step = receipt.fault.index() < blueprint_.steps.size() ? resolved_at(receipt.fault, 0, blueprint_) : simulation_.resolved(receipt.fault);
-      const SeparateSystems::Set reacting = still_reacting(systems(), step, receipt.first_begin, blueprint_.end());
-      if (!reacting.empty() && systems().is_read(reacting, watch)) return Untested{e, Mistake::short_run, receipt.fault};
+      if (receipt.begun != 1 || receipt.last_end != kForever ||
+          !needs_timeout(simulation_.step_of(receipt.fault).verb))
+        continue;
+      const ResolvedStep step = receipt.fault.index() < blueprint_.steps.size()
+                                    ? resolved_at(receipt.fault, 0, blueprint_)
+                                    : simulation_.resolved(receipt.fault);
+      const SeparateSystems::Set reacting =
+          still_reacting(systems(), step, receipt.first_begin, blueprint_.end());
+      if (!reacting.empty() && systems().is_read(reacting, watch))
+        return Untested{e, Mistake::short_run, receipt.fault};
     }
     return {};
   }
@@ -191,7 +211,9 @@ class UntestedPasses {
 
 }  // namespace
 
-std::vector<Untested> untested_passes(const Simulation& simulation) { return UntestedPasses(simulation).all(); }
+std::vector<Untested> untested_passes(const Simulation& simulation) {
+  return UntestedPasses(simulation).all();
+}
 
 std::vector<std::size_t> idle_link_rules(const Simulation& simulation) {
   const Scenario& scenario = simulation.blueprint().scenario;
@@ -208,7 +230,8 @@ std::vector<std::size_t> idle_link_rules(const Simulation& simulation) {
 }
 
 bool has_undeliverable(const Simulation& simulation, Drop drop) {
-  return simulation.oddities().first_dropped[static_cast<std::size_t>(drop)] && !may_be_intended(drop, simulation) &&
+  return simulation.oddities().first_dropped[static_cast<std::size_t>(drop)] &&
+         !may_be_intended(drop, simulation) &&
          !simulation.blueprint().scenario.on_purpose.contains(Mistake::undeliverable);
 }
 
@@ -219,15 +242,18 @@ bool may_end_before_reaction(const Blueprint& blueprint) {
   const auto is_undone = [&](SimTime begin) {
     return std::ranges::any_of(scenario.timeline, [&](const Step& step) {
       const VerbEffect effect = effect_of(step.verb);
-      return (effect == VerbEffect::restores_links || effect == VerbEffect::restarts_nodes || effect == VerbEffect::resumes_nodes) &&
+      return (effect == VerbEffect::restores_links || effect == VerbEffect::restarts_nodes ||
+              effect == VerbEffect::resumes_nodes) &&
              (step.moment.kind != Moment::Kind::at || blueprint.steps[step.id.index()].at >= begin);
     });
   };
   return std::ranges::any_of(scenario.timeline, [&](const Step& step) {
     const ResolvedStep& resolved = blueprint.steps[step.id.index()];
-    if (step.moment.kind != Moment::Kind::at || !needs_timeout(step.verb) || (step.lasts && *step.lasts <= blueprint.end() - resolved.at))
+    if (step.moment.kind != Moment::Kind::at || !needs_timeout(step.verb) ||
+        (step.lasts && *step.lasts <= blueprint.end() - resolved.at))
       return false;
-    return !still_reacting(systems, resolved, resolved.at, blueprint.end()).empty() && !is_undone(resolved.at);
+    return !still_reacting(systems, resolved, resolved.at, blueprint.end()).empty() &&
+           !is_undone(resolved.at);
   });
 }
 

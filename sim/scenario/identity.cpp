@@ -61,8 +61,9 @@ Json variants_in(const Json& variants) {
 
 /// The hashes in the oldest stored reports were taken `with_texts`.
 std::uint64_t hash_of_members(const Json& effective, std::span<const Step> timeline, bool with_texts) {
-  constexpr std::string_view kNever[] = {"$schema",  "seed",    "params",  "title",    "bookmarks", "words",
-                                         "headline", "subject", "diagram", "variants", "compare", "written-by"};
+  constexpr std::string_view kNever[] = {"$schema",   "seed",     "params",   "title",
+                                         "bookmarks", "words",    "headline", "subject",
+                                         "diagram",   "variants", "compare",  "written-by"};
   constexpr std::string_view kTexts[] = {"about", "sources"};
   const auto is_title = [&](std::size_t i, std::string_view key) {
     const auto* command = i < timeline.size() ? std::get_if<verbs::Do>(&timeline[i].verb) : nullptr;
@@ -88,8 +89,8 @@ std::uint64_t scenario_hash(const Json& effective, std::span<const Step> timelin
 
 Json without_texts(const Json& root) {
   if (!root.is_object()) return root;
-  constexpr std::string_view kTexts[] = {"$schema", "title",    "about",   "sources", "bookmarks",
-                                         "words",   "headline", "subject", "diagram", "compare", "written-by"};
+  constexpr std::string_view kTexts[] = {"$schema",  "title",   "about",   "sources", "bookmarks", "words",
+                                         "headline", "subject", "diagram", "compare", "written-by"};
   Json left = Json::object();
   for (const JsonMember& member : root.members())
     if (!is_one_of(member.key, kTexts))

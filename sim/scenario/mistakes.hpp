@@ -19,6 +19,7 @@ enum class Mistake : std::uint8_t {
 
 /// By Mistake.
 inline constexpr std::array<std::string_view, 7> kMistakeWords = {
-    "idle-link-rule", "unformed-cluster", "early-fault", "undeliverable", "model-limit", "short-run", "idle-invariant"};
+    "idle-link-rule", "unformed-cluster", "early-fault",   "undeliverable",
+    "model-limit",    "short-run",        "idle-invariant"};
 
 }  // namespace netsplit

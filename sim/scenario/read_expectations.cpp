@@ -243,14 +243,18 @@ void add_invariants(Scenario& scenario) {
     for (const StackEntry& layer : group.stack) {
       if (layer.protocol == nullptr || !seen.emplace(layer.protocol->name, layer.instance).second) continue;
       for (const Invariant& invariant : layer.protocol->invariants) {
-        if (std::ranges::contains(std::span(scenario.expectations).first(written), invariant.name, &ExpectationSpec::name)) continue;
+        if (std::ranges::contains(std::span(scenario.expectations).first(written), invariant.name,
+                                  &ExpectationSpec::name))
+          continue;
         ExpectationSpec& spec = scenario.expectations.emplace_back();
         spec.mode = invariant.checker.empty() ? Mode::never : Mode::finally;
         spec.name = invariant.name;
         spec.says = {std::string(invariant.says.en), std::string(invariant.says.es)};
         spec.claim = std::string(invariant.checker.empty() ? invariant.never : invariant.checker);
-        if (instances[layer.protocol->name].size() > 1)
-          spec.says = joined(both(group.system.empty() ? group.name : group.system), ": ", spec.says);
+        if (instances[layer.protocol->name].size() > 1) {
+          const std::string system = (group.system.empty() ? group.name : group.system) + ": ";
+          spec.says = {system + std::string(invariant.says.en), system + std::string(invariant.says.es)};
+        }
         spec.instance = layer.instance;
         spec.points = 0;
         spec.whatever_faults_did = spec.is_invariant = true;

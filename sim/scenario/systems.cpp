@@ -22,7 +22,8 @@ class GroupSets {
   }
   void unite(std::size_t group, const NodeRanges& nodes) {
     for (const NodeRange& range : nodes) {
-      auto other = std::ranges::partition_point(groups_, [&](const Group& one) { return one.nodes().end() <= range.first.value; });
+      auto other = std::ranges::partition_point(
+          groups_, [&](const Group& one) { return one.nodes().end() <= range.first.value; });
       for (; other != groups_.end() && other->first.value < range.end(); ++other)
         unite(group, static_cast<std::size_t>(other - groups_.begin()));
     }
@@ -61,7 +62,9 @@ NodeRanges reach_of_value(const FieldValue* value) {
 
 /// Null if the protocol has no such parameter of that type.
 const FieldInfo* separating_field(const StackEntry& entry, FieldType type) {
-  const auto found = std::ranges::find_if(entry.protocol->parameters, [&](const FieldInfo& field) { return field.tells_systems_apart && field.type == type; });
+  const auto found = std::ranges::find_if(entry.protocol->parameters, [&](const FieldInfo& field) {
+    return field.tells_systems_apart && field.type == type;
+  });
   return found == entry.protocol->parameters.end() ? nullptr : &*found;
 }
 
@@ -84,7 +87,8 @@ void separate_by_words(Scenario& scenario) {
   std::map<std::string, std::map<std::size_t, std::vector<Group*>>> by_word;
   for (Group& group : scenario.groups)
     for (const StackEntry& entry : group.stack)
-      if (const FieldInfo* field = separating_field(entry, FieldType::word); field != nullptr && group.system.empty()) {
+      if (const FieldInfo* field = separating_field(entry, FieldType::word);
+          field != nullptr && group.system.empty()) {
         const auto one = entry.protocol->make({scenario.seed, entry.name, group.first, 1, entry.parameters});
         by_word[entry.protocol->name][std::get<std::size_t>(field->get(one->config(0)))].push_back(&group);
       }
@@ -97,7 +101,9 @@ void separate_by_words(Scenario& scenario) {
       }
   if (separated.empty()) return;
   for (Group& group : scenario.groups)
-    adopt_system(group, scenario.groups, [&](const Group& other) { return separated.contains(other.name) && share_host(group, other); });
+    adopt_system(group, scenario.groups, [&](const Group& other) {
+      return separated.contains(other.name) && share_host(group, other);
+    });
 }
 
 /// A client joins the system of its servers, so that these know it as a listener.
@@ -112,18 +118,22 @@ void attach_clients(Scenario& scenario) {
         if (!field.port.empty()) targets = ranges_union(targets, reach_of_value(given_value(entry, field)));
     }
     if (is_client)
-      adopt_system(group, scenario.groups, [&](const Group& other) { return !ranges_intersection(targets, {other.nodes()}).empty(); });
+      adopt_system(group, scenario.groups, [&](const Group& other) {
+        return !ranges_intersection(targets, {other.nodes()}).empty();
+      });
   }
 }
 
-/// For each group: the first group of its cluster, by a parameter such as Raft's voters. A layer that names no
-/// members may join any cluster, so then there is only one.
-std::vector<std::size_t> clusters_by_members(const Scenario& scenario, const ProtocolInfo& protocol, const std::string& system) {
+/// For each group: the first group of its cluster, by a parameter such as Raft's voters. A layer that names
+/// no members may join any cluster, so then there is only one.
+std::vector<std::size_t> clusters_by_members(const Scenario& scenario, const ProtocolInfo& protocol,
+                                             const std::string& system) {
   GroupSets sets(scenario);
   for (std::size_t g = 0; g < scenario.groups.size(); ++g)
     for (const StackEntry& entry : scenario.groups[g].stack) {
       if (entry.protocol.get() != &protocol || scenario.groups[g].system != system) continue;
-      const NodeRanges members = reach_of_value(given_value(entry, *separating_field(entry, FieldType::nodes)));
+      const NodeRanges members =
+          reach_of_value(given_value(entry, *separating_field(entry, FieldType::nodes)));
       if (members.empty()) return std::vector<std::size_t>(scenario.groups.size());
       sets.unite(g, members);
     }
@@ -131,7 +141,8 @@ std::vector<std::size_t> clusters_by_members(const Scenario& scenario, const Pro
 }
 
 bool uses_service_of(const ProtocolInfo& user, const ProtocolInfo& provider) {
-  return std::ranges::any_of(user.uses, [&](const ServiceInfo& service) { return has_name(provider.provides, service.name); });
+  return std::ranges::any_of(
+      user.uses, [&](const ServiceInfo& service) { return has_name(provider.provides, service.name); });
 }
 
 void number_instances(Scenario& scenario) {
@@ -144,12 +155,14 @@ void number_instances(Scenario& scenario) {
     for (StackEntry& entry : group.stack) {
       if (separating_field(entry, FieldType::nodes) != nullptr) consensus = entry.protocol.get();
       std::size_t cluster = 0;
-      if (consensus != nullptr && (consensus == entry.protocol.get() || uses_service_of(*entry.protocol, *consensus))) {
+      if (consensus != nullptr &&
+          (consensus == entry.protocol.get() || uses_service_of(*entry.protocol, *consensus))) {
         const auto [known, is_new] = clusters.try_emplace({consensus->name, group.system});
         if (is_new) known->second = clusters_by_members(scenario, *consensus, group.system);
         cluster = known->second[g];
       }
-      entry.instance = firsts.try_emplace({entry.protocol->name, group.system, cluster}, LayerId{layer}).first->second;
+      entry.instance =
+          firsts.try_emplace({entry.protocol->name, group.system, cluster}, LayerId{layer}).first->second;
       ++layer;
     }
   }
@@ -158,10 +171,12 @@ void number_instances(Scenario& scenario) {
 /// Unites groups along their requests.
 class GroupConnections {
  public:
-  GroupConnections(const Scenario& scenario, bool is_stateful) : scenario_(scenario), is_stateful_(is_stateful), sets_(scenario) {
+  GroupConnections(const Scenario& scenario, bool is_stateful)
+      : scenario_(scenario), is_stateful_(is_stateful), sets_(scenario) {
     for (std::size_t g = 0; g < scenario.groups.size(); ++g)
       for (const StackEntry& entry : scenario.groups[g].stack)
-        for (const PortInfo& port : entry.protocol->serves) servers_[port.name].push_back({g, has_targets(*entry.protocol)});
+        for (const PortInfo& port : entry.protocol->serves)
+          servers_[port.name].push_back({g, has_targets(*entry.protocol)});
     for (std::size_t g = 0; g < scenario.groups.size(); ++g)
       for (const StackEntry& entry : scenario.groups[g].stack) follow_requests(g, entry);
     for (const Step& step : scenario.timeline)
@@ -170,7 +185,8 @@ class GroupConnections {
 
   /// Whether some parameter sends requests to a port of this protocol.
   bool is_target(const ProtocolInfo& protocol) const {
-    return std::ranges::any_of(protocol.serves, [&](const PortInfo& port) { return targeted_.contains(port.name); });
+    return std::ranges::any_of(protocol.serves,
+                               [&](const PortInfo& port) { return targeted_.contains(port.name); });
   }
 
   /// Also unites the groups of each instance whose protocol is selected.
@@ -179,7 +195,8 @@ class GroupConnections {
     std::map<LayerId, std::size_t> first_groups;
     for (std::size_t g = 0; g < scenario_.groups.size(); ++g)
       for (const StackEntry& entry : scenario_.groups[g].stack)
-        if (has_shared_state(*entry.protocol)) sets_.unite(g, first_groups.try_emplace(entry.instance, g).first->second);
+        if (has_shared_state(*entry.protocol))
+          sets_.unite(g, first_groups.try_emplace(entry.instance, g).first->second);
     return sets_;
   }
 
@@ -197,7 +214,8 @@ class GroupConnections {
       const NodeRanges named = reach_of_value(given_value(entry, field));
       sets_.unite(group, named);
       // A server without dependencies calls nobody.
-      if (named.empty() && (is_stateful_ || !has_name(protocol.serves, field.port))) unite_with_servers(group, field.port, true);
+      if (named.empty() && (is_stateful_ || !has_name(protocol.serves, field.port)))
+        unite_with_servers(group, field.port, true);
     }
     if (has_targets(protocol)) return;
     for (const PortInfo& port : protocol.calls)
@@ -210,7 +228,9 @@ class GroupConnections {
     const auto [first, is_new] = callees_.try_emplace({std::string(port), system, takes_clients}, kNoCallee);
     if (is_new) {
       const std::vector<Server>& all = servers_[std::string(port)];
-      const auto is_own = [&](const Server& server) { return scenario_.groups[server.group].system == system; };
+      const auto is_own = [&](const Server& server) {
+        return scenario_.groups[server.group].system == system;
+      };
       const bool has_own = std::ranges::any_of(all, is_own);
       for (const Server& server : all) {
         if ((has_own && !is_own(server)) || (server.has_targets && !takes_clients)) continue;
@@ -224,7 +244,8 @@ class GroupConnections {
   void follow_new_targets(const verbs::Set& set) {
     const NodeRanges targets = reach_of_value(&set.value);
     for (std::size_t g = 0; g < scenario_.groups.size() && !targets.empty(); ++g)
-      if (!ranges_intersection(set.nodes.reach(), {scenario_.groups[g].nodes()}).empty()) sets_.unite(g, targets);
+      if (!ranges_intersection(set.nodes.reach(), {scenario_.groups[g].nodes()}).empty())
+        sets_.unite(g, targets);
   }
 
   static constexpr std::size_t kNoCallee = ~std::size_t{0};
@@ -242,7 +263,8 @@ class GroupConnections {
 
 void find_systems(Scenario& scenario) {
   for (const Group& group : scenario.groups)
-    if (std::ranges::any_of(group.stack, [](const StackEntry& entry) { return entry.protocol == nullptr; })) return;
+    if (std::ranges::any_of(group.stack, [](const StackEntry& entry) { return entry.protocol == nullptr; }))
+      return;
   separate_by_words(scenario);
   attach_clients(scenario);
   number_instances(scenario);
@@ -250,10 +272,12 @@ void find_systems(Scenario& scenario) {
 
 std::vector<std::size_t> connected_groups(const Scenario& scenario) {
   GroupConnections connections(scenario, true);
-  GroupSets& sets = connections.with_instances([](const ProtocolInfo& protocol) { return protocol.appearance.role != NodeRole::client; });
+  GroupSets& sets = connections.with_instances(
+      [](const ProtocolInfo& protocol) { return protocol.appearance.role != NodeRole::client; });
   std::map<std::string_view, std::size_t> first_on_host;
   for (std::size_t g = 0; g < scenario.groups.size(); ++g)
-    for (const std::string& host : scenario.groups[g].hosts) sets.unite(g, first_on_host.try_emplace(host, g).first->second);
+    for (const std::string& host : scenario.groups[g].hosts)
+      sets.unite(g, first_on_host.try_emplace(host, g).first->second);
   return sets.roots();
 }
 
@@ -261,7 +285,8 @@ std::vector<std::size_t> groups_sharing_history(const Scenario& scenario, const 
   GroupConnections connections(scenario, !kind.is_stateless);
   return connections
       .with_instances([&](const ProtocolInfo& protocol) {
-        return (protocol.history == kind.name && !has_targets(protocol)) || (!kind.is_stateless && connections.is_target(protocol));
+        return (protocol.history == kind.name && !has_targets(protocol)) ||
+               (!kind.is_stateless && connections.is_target(protocol));
       })
       .roots();
 }

@@ -29,7 +29,8 @@ constexpr OwnFile kOwnFiles[] = {
     {FileKind::history, "{:index ", ":process "},
     {FileKind::graphml, "<?xml ", "<key id=\"run\" for=\"graph\""},
     {FileKind::dot, "digraph netsplit {"},
-    {FileKind::picture, "<svg xmlns=\"http://www.w3.org/2000/svg\" width=", "sans-serif\" stroke-linejoin=\"round\""},
+    {FileKind::picture,
+     "<svg xmlns=\"http://www.w3.org/2000/svg\" width=", "sans-serif\" stroke-linejoin=\"round\""},
     {FileKind::picture, "<?xml ", "<desc>netsplit</desc>"},
     {FileKind::picture, "\x89PNG", "Software\0netsplit"sv},
     {FileKind::picture, "\xff\xd8\xff", "Software: netsplit"},
@@ -39,8 +40,10 @@ constexpr OwnFile kOwnFiles[] = {
     {FileKind::comparison, "<!doctype html>", "<meta name=\"generator\" content=\"netsplit report\">"},
     {FileKind::comparison, "<!doctype html>", "<title>netsplit compare</title>"},
     {FileKind::marks_page, "<!DOCTYPE html>", "<a href=\"marks.csv\">", "<main><p class=\"talk\">"},
-    {FileKind::marks_table, "\xEF\xBB\xBF\"student\",\"name\",\"points\",\"out of\",", "\"remarks\",\"reasons\""},
-    {FileKind::marks_table, "\xEF\xBB\xBF\"estudiante\";\"nombre\";\"puntos\";", "\"observaciones\";\"motivos\""},
+    {FileKind::marks_table, "\xEF\xBB\xBF\"student\",\"name\",\"points\",\"out of\",",
+     "\"remarks\",\"reasons\""},
+    {FileKind::marks_table, "\xEF\xBB\xBF\"estudiante\";\"nombre\";\"puntos\";",
+     "\"observaciones\";\"motivos\""},
     // The batch checks the rest, because it also continues the file.
     {FileKind::results, "SQLite format 3"},
     {FileKind::junit, "<?xml ", "<testsuites name=\"netsplit\""},
@@ -79,7 +82,8 @@ bool is_own_file(const std::string& path, FileKind kind) {
 
 bool is_free_path(const std::string& path) {
   std::error_code none;
-  return path == "-" || !std::filesystem::is_regular_file(path, none) || std::filesystem::is_empty(path, none);
+  return path == "-" || !std::filesystem::is_regular_file(path, none) ||
+         std::filesystem::is_empty(path, none);
 }
 
 std::string stamped_scenario(std::string_view text) {

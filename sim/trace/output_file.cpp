@@ -72,7 +72,8 @@ OutputFile::OutputFile(std::string path, Readers readers) : path_(std::move(path
     file_ = open(target.c_str(), O_WRONLY | O_CLOEXEC);
   else {
     try {
-      replacement_ = std::make_unique<Replacement>(target, readers == Readers::owner ? kOwnerOnly : kEveryone);
+      replacement_ =
+          std::make_unique<Replacement>(target, readers == Readers::owner ? kOwnerOnly : kEveryone);
       file_ = replacement_->file();
     } catch (const std::system_error& error) {
       throw OutputError(say(kOutputCannotOpen, path_, reason(error.code().value())));

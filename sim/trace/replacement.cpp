@@ -108,7 +108,8 @@ void Replacement::copy() const {
   const int into = open(target_.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666 & allowed_);
   if (into < 0) fail();
   try {
-    if (has_old_ && (old_.st_mode & 07777 & ~allowed_) != 0 && fchmod(into, old_.st_mode & allowed_) != 0) fail();
+    if (has_old_ && (old_.st_mode & 07777 & ~allowed_) != 0 && fchmod(into, old_.st_mode & allowed_) != 0)
+      fail();
     const int error = mine.st_size > 0 ? platform::reserve_space(into, mine.st_size) : 0;
     if (error != 0 && error != EOPNOTSUPP && error != EINVAL) {
       if (ftruncate(into, has_old_ ? old_.st_size : 0) != 0) fail();

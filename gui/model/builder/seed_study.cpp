@@ -59,7 +59,10 @@ std::vector<SeedStudy::Figure> SeedStudy::figures_of(const Simulation& run) {
   std::vector<Figure> figures;
   const auto add = [&](const RunEnding::Amount& amount, Kind kind) {
     const batch::MeasureEntry& entry = ending.entry(amount);
-    const UserText remark = entry.meaning.role == MetricRole::response_time ? say(kStudyOnlyOk) : UserText{};
+    const UserText remark =
+        entry.meaning.role == MetricRole::response_time && !entry.meaning.may_lack_answer()
+            ? say(kStudyOnlyOk)
+            : UserText{};
     figures.push_back({{entry.name,
                         with_remark(entry.meaning.kind == batch::MeasureKind::state_time ? plain_name(entry)
                                                                                          : heading_of(entry),

@@ -32,7 +32,10 @@ inline std::string portable_name(const std::string& file) {
 class Writer {
  public:
   Writer(const Arguments& arguments, const Terminal& terminal)
-      : arguments_(arguments), terminal_(terminal), overrides_(overrides_of(arguments)), limits_(limits_of(arguments)) {
+      : arguments_(arguments),
+        terminal_(terminal),
+        overrides_(overrides_of(arguments)),
+        limits_(limits_of(arguments)) {
     if (const auto at = arguments.value("--at")) at_ = gui::read_at(*at);
   }
 

@@ -42,8 +42,7 @@ PictureFile image_file(const QImage& image, const QString& ending) {
   QBuffer buffer(&file.bytes);
   QImageWriter writer(&buffer, ending.toLatin1());
   writer.setText(QStringLiteral("Software"), picture_author());
-  if (!writer.write(image))
-    file.trouble = both(writer.errorString().toStdString());
+  if (!writer.write(image)) file.trouble = both(writer.errorString().toStdString());
   return file;
 }
 

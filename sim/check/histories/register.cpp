@@ -60,6 +60,10 @@ HistoryFinding find_write_outage(const HistoryView& view, const CheckLimits&) {
   return find_outage(view, is_register_put);
 }
 
+HistoryFinding find_read_outage(const HistoryView& view, const CheckLimits&) {
+  return find_outage(view, std::not_fn(is_register_put));
+}
+
 HistoryFinding find_write_stall(const HistoryView& view, const CheckLimits&) {
   return find_stall(view, is_register_put);
 }
@@ -169,8 +173,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .role = MetricRole::lost_writes},
     {.name = "writes.missing",
      .spanish = "escrituras que faltan",
-     .says = {"confirmed writes that were discarded or that the primary lacks, at the end",
-              "escrituras confirmadas que se descartaron o que le faltan al primario, al final"},
+     .says = {"confirmed writes that were discarded or that the store lacks, at the end",
+              "escrituras confirmadas que se descartaron o que le faltan al almacén, al final"},
      .better = Better::less,
      .check = find_missing_writes,
      .offence = {"a confirmed write from client {1} is missing at the end (value {3} for key {2})",
@@ -218,6 +222,16 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
                  "ninguna escritura tiene éxito desde que empieza una del cliente {1}"},
      .harm = Harm::none,
      .role = MetricRole::write_outage},
+    {.name = "reads.outage",
+     .spanish = "tiempo sin lecturas",
+     .says = {"time in which reads waited or failed and none succeeded, at the end",
+              "tiempo en que las lecturas esperaron o fallaron sin que ninguna tuviera éxito, al final"},
+     .better = Better::less,
+     .check = find_read_outage,
+     .offence = {"an outage begins with a read from client {1}",
+                 "la interrupción empieza con una lectura del cliente {1}"},
+     .harm = Harm::none,
+     .unit = Unit::duration},
     {.name = "reads.stale",
      .spanish = "lecturas antiguas",
      .says = {"reads that certainly returned an old value, at the end",

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "sim/check/clients.hpp"
 #include "sim/check/history_kind.hpp"
@@ -38,14 +39,25 @@ std::vector<std::int64_t> served_per_second(const HistoryView& view) {
   return counts;
 }
 
-bool is_any_request(const Operation&) { return true; }
+/// The finding of the kind of request that fares worst. Pages may succeed while no log-in does.
+HistoryFinding worst_kind(const HistoryView& view,
+                          HistoryFinding (*find)(const HistoryView&, const OperationFilter&)) {
+  std::set<std::uint8_t> kinds;
+  view.for_each([&](const Operation& request) { kinds.insert(request.in_kind); });
+  HistoryFinding worst{0};
+  for (const std::uint8_t kind : kinds)
+    if (HistoryFinding own = find(view, [kind](const Operation& request) { return request.in_kind == kind; });
+        own.value > worst.value)
+      worst = std::move(own);
+  return worst;
+}
 
 HistoryFinding find_request_outage(const HistoryView& view, const CheckLimits&) {
-  return find_outage(view, is_any_request);
+  return worst_kind(view, find_outage);
 }
 
 HistoryFinding find_request_stall(const HistoryView& view, const CheckLimits&) {
-  return find_stall(view, is_any_request);
+  return worst_kind(view, find_stall);
 }
 
 constexpr HistoryMetric kRequestMetrics[] = {
@@ -83,6 +95,8 @@ constexpr HistoryMetric kRequestMetrics[] = {
 }  // namespace
 
 namespace histories {
-HistoryKind request_history() { return {"request", kRequestCalls, kRequestMetrics, true, MetricRole::none, true}; }
+HistoryKind request_history() {
+  return {"request", kRequestCalls, kRequestMetrics, true, MetricRole::none, true};
+}
 }  // namespace histories
 }  // namespace netsplit

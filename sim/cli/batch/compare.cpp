@@ -161,15 +161,20 @@ batch::Prepared prepare(const Arguments& arguments, const Registry& registry, co
 
 /// Returns whether some row has a constraint that none of its runs has tested, and names the first one.
 bool tell_untested(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal) {
-  constexpr Text kRowUntested{"No run of this setting tested expectation {0}. The report gives the reason:\n  {1}",
-                              "Ninguna ejecución de este ajuste probó la expectativa {0}. El informe da el motivo:\n  {1}"};
+  constexpr Text kRowUntested{
+      "No run of this setting tested expectation {0}. The report gives the reason:\n  {1}",
+      "Ninguna ejecución de este ajuste probó la expectativa {0}. El informe da el motivo:\n  {1}"};
   for (std::size_t s = 0; s < prepared.scenarios.size() && prepared.plan.study.is_null(); ++s) {
     const std::vector<batch::Caution> rows = batch::cautions_of(prepared, store, s);
-    const auto row = std::ranges::find_if(rows, [](const batch::Caution& one) { return one.untested.has_value(); });
+    const auto row =
+        std::ranges::find_if(rows, [](const batch::Caution& one) { return one.untested.has_value(); });
     if (row == rows.end()) continue;
-    const std::uint64_t run = (s * rows.size() + static_cast<std::size_t>(row - rows.begin())) * prepared.plan.seeds.count();
+    const std::uint64_t run =
+        (s * rows.size() + static_cast<std::size_t>(row - rows.begin())) * prepared.plan.seeds.count();
     complain(terminal, format(terminal.language, kRowUntested, row->untested.value_or(0) + 1,
-                              printable(netsplit::replay_line(terminal.program, prepared.plan.scenarios[s].path, prepared.configuration_of(run).overrides, prepared.seed_of(run)))));
+                              printable(netsplit::replay_line(
+                                  terminal.program, prepared.plan.scenarios[s].path,
+                                  prepared.configuration_of(run).overrides, prepared.seed_of(run)))));
     return true;
   }
   return false;
@@ -189,9 +194,11 @@ bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, con
       for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
         check_not_input("--out", scenario.path, *input, Input::other);
   const auto plan = arguments.value("--plan");
-  const bool is_input = plan && replaces_input(folder + "/plan.json", *plan), is_own = is_comparison_folder(folder);
+  const bool is_input = plan && replaces_input(folder + "/plan.json", *plan),
+             is_own = is_comparison_folder(folder);
   for (const std::string_view name : kOutNames)
-    if (name != "plan.json" || !is_input) check_replaceable(arguments, "--out", fmt::format("{}/{}", folder, name), is_own);
+    if (name != "plan.json" || !is_input)
+      check_replaceable(arguments, "--out", fmt::format("{}/{}", folder, name), is_own);
   if (!is_input) return false;
   for (const std::string_view flag :
        {"--over", "--strategies", "--seeds", "--set", "--variant", "--max-events"})
@@ -332,7 +339,8 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
     const bool is_own = is_comparison_folder(*out);
     // An interrupted comparison leaves its scenarios, but no report.
     for (const batch::PlannedScenario& scenario : prepared.plan.scenarios)
-      check_replaceable(arguments, "--out", scenario.path, is_own || read_file(scenario.path).value_or("") == scenario.text);
+      check_replaceable(arguments, "--out", scenario.path,
+                        is_own || read_file(scenario.path).value_or("") == scenario.text);
     write_scenarios(prepared.plan, folder);
   }
   const std::string head = members ? preface(*members, terminal.language) : "";
@@ -372,7 +380,8 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
   if (out) make_folder(*out);
   if (out) comparison.write(*out, command, closing, x, !has_plan);
   const int code = code_of(end, *store);
-  return code == exit_code::as_stated && tell_untested(prepared, *store, terminal) ? exit_code::not_as_stated : code;
+  return code == exit_code::as_stated && tell_untested(prepared, *store, terminal) ? exit_code::not_as_stated
+                                                                                   : code;
 }
 
 }  // namespace

@@ -37,7 +37,8 @@ void check_report_folder(const Arguments& arguments, const std::string& folder) 
   check_folder(folder);
   const std::string report = folder + "/report.html";
   if (std::error_code none; std::filesystem::exists(report, none)) check_writable("--out", report);
-  check_replaceable(arguments, "--out", report, is_own_file(report, FileKind::report) && !is_comparison_folder(folder));
+  check_replaceable(arguments, "--out", report,
+                    is_own_file(report, FileKind::report) && !is_comparison_folder(folder));
 }
 
 bool is_comparison_folder(const std::string& folder) {

@@ -252,8 +252,9 @@ class Hunt {
     if (signal != 0) return exit_code::interrupted(signal);
     if (tally.check_failed != 0) return exit_code::check_failed;
     if (tally.held == 0 && tally.not_reached != 0) {
-      constexpr Text kNothingTested{"No run tested the expectation, so the hunt shows nothing. `run` gives the reason.",
-                                    "Ninguna ejecución probó la expectativa, así que la búsqueda no demuestra nada. `run` da el motivo."};
+      constexpr Text kNothingTested{
+          "No run tested the expectation, so the hunt shows nothing. `run` gives the reason.",
+          "Ninguna ejecución probó la expectativa, así que la búsqueda no demuestra nada. `run` da el motivo."};
       complain(terminal_, in(kNothingTested));
       return exit_code::bad_input;
     }

@@ -14,6 +14,7 @@ void check_answers_output(const Arguments& arguments, const std::string& file);
 
 /// The rows that the file has now. With --force, there are none. Throws BadInput if an answer in it has
 /// another name than `who`.
-std::vector<course::SavedAnswer> earlier_answers(const Arguments& arguments, const std::string& file, const std::string& who);
+std::vector<course::SavedAnswer> earlier_answers(const Arguments& arguments, const std::string& file,
+                                                 const std::string& who);
 
 }  // namespace netsplit::cli

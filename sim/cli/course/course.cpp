@@ -28,8 +28,10 @@
 namespace netsplit::cli {
 namespace {
 
-constexpr Text kAnswersOfOtherSheet{"this file has the answers to another sheet", "este archivo tiene las respuestas de otra tarea"};
-constexpr Text kAnswersOfOtherSheetHint{"name another file with --answers", "indique otro archivo con --answers"};
+constexpr Text kAnswersOfOtherSheet{"this file has the answers to another sheet",
+                                    "este archivo tiene las respuestas de otra tarea"};
+constexpr Text kAnswersOfOtherSheetHint{"name another file with --answers",
+                                        "indique otro archivo con --answers"};
 constexpr Text kCourseUnknown{"there is no course {}", "no existe el curso {}"};
 constexpr Text kCourseOrLessonUnknown{"there is no course or lesson {}",
                                       "no existe ningún curso ni lección {}"};
@@ -180,7 +182,8 @@ class Student {
     const std::string file = arguments.value("--answers").value_or(""),
                       who = arguments.value("--name").value_or("");
     const Language language = dialogue_.terminal().language;
-    write_file(file, course::with_earlier_answers(course::answer_table(who, course_, saved, language), earlier_answers(arguments, file, who), language));
+    write_file(file, course::with_earlier_answers(course::answer_table(who, course_, saved, language),
+                                                  earlier_answers(arguments, file, who), language));
     dialogue_.write(say(course::words::answers_saved, file));
   }
 
@@ -194,13 +197,17 @@ class Student {
       if (row.is_exercise() && row.given.run != handout.code && !row.given.answer.empty())
         throw BadInput(printable(file), say(kAnswersOfOtherSheet), say(kAnswersOfOtherSheetHint));
     // The file may come from another computer. It is never behind the progress, because each answer is saved.
-    if (!earlier.empty()) file_.update([&](course::Progress& now) { course::take_answers(now, handout, earlier); });
+    if (!earlier.empty())
+      file_.update([&](course::Progress& now) { course::take_answers(now, handout, earlier); });
     const Language language = dialogue_.terminal().language;
     const auto save = [&] {
-      write_file(file, course::with_earlier_answers(course::hand_in_table(handout, course_, progress(), language), earlier, language));
+      write_file(file, course::with_earlier_answers(
+                           course::hand_in_table(handout, course_, progress(), language), earlier, language));
     };
     try {
-      do_assignment(handout, course_, file_, dialogue_, [&] { if (!is_free_path(file)) save(); });
+      do_assignment(handout, course_, file_, dialogue_, [&] {
+        if (!is_free_path(file)) save();
+      });
     } catch (const EndOfInput&) {
       dialogue_.write(say(kSheetUnfinished), Ink::yellow);
     }

@@ -22,7 +22,8 @@ bool has_long_command(const course::Run& run);
 /// Asks until the student has solved a puzzle, or has given one diagnosis of a mystery. Throws EndOfInput.
 void do_exercise(const course::Exercise& exercise, const Dialogue& dialogue);
 
-/// Asks for each field of the sheet, and keeps the answers in the progress. Calls `on_answer` after each one. Throws EndOfInput.
+/// Asks for each field of the sheet, and keeps the answers in the progress. Calls `on_answer` after each one.
+/// Throws EndOfInput.
 void do_assignment(const course::Handout& handout, const course::Course& course, course::ProgressFile& file,
                    const Dialogue& dialogue, const std::function<void()>& on_answer);
 

@@ -46,7 +46,8 @@ std::filesystem::path usual_marks_folder(const std::string& place, const std::st
   return subject.empty() && subject_of_marks(further) != wanted ? first : further;
 }
 
-void check_marks_folder(const Arguments& arguments, const std::filesystem::path& folder, const std::string& name) {
+void check_marks_folder(const Arguments& arguments, const std::filesystem::path& folder,
+                        const std::string& name) {
   const std::string subject = subject_of_marks(folder);
   if (!subject.empty() && subject != html_escaped(name) && !arguments.has(kForceFlag.name))
     throw BadInput(printable(folder.string()), say(kOtherMarks, shown(subject)), say(kOtherMarksHint));
@@ -55,7 +56,8 @@ void check_marks_folder(const Arguments& arguments, const std::filesystem::path&
   if (arguments.has("--student")) return;
   const bool has_page = is_own_file(path("marks.html"), FileKind::marks_page);
   check_replaceable(arguments, "--output", path("marks.html"), has_page);
-  check_replaceable(arguments, "--output", path("marks.csv"), is_own_file(path("marks.csv"), FileKind::marks_table));
+  check_replaceable(arguments, "--output", path("marks.csv"),
+                    is_own_file(path("marks.csv"), FileKind::marks_table));
   if (arguments.has("--moodle")) check_replaceable(arguments, "--output", path("moodle.csv"), has_page);
 }
 

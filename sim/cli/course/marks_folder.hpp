@@ -13,7 +13,8 @@ namespace netsplit::cli {
 std::filesystem::path usual_marks_folder(const std::string& place, const std::string& lab);
 
 /// Throws BadInput if the marks of `name` would replace other marks or a teacher's file, without --force.
-void check_marks_folder(const Arguments& arguments, const std::filesystem::path& folder, const std::string& name);
+void check_marks_folder(const Arguments& arguments, const std::filesystem::path& folder,
+                        const std::string& name);
 
 /// Records the lab in the folder, which must exist.
 void name_lab_of_folder(const std::filesystem::path& folder, const std::string& lab);

@@ -208,7 +208,8 @@ void check_answer_file(std::span<const course::Quiz> quizzes, const Arguments& a
   check_answer_flags(arguments);
   const auto file = arguments.value("--answers");
   if (!file) return;
-  for (const course::SavedAnswer& row : earlier_answers(arguments, *file, arguments.value("--name").value_or("")))
+  for (const course::SavedAnswer& row :
+       earlier_answers(arguments, *file, arguments.value("--name").value_or("")))
     if (row.given.run && !std::ranges::contains(quizzes, *row.given.run, &course::Quiz::fingerprint))
       throw BadInput("--answers " + printable(*file), say(kPredictOtherAnswers, shown(row.scenario)),
                      say(kPredictOtherAnswersHint));

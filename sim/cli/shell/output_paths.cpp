@@ -83,12 +83,14 @@ void check_writable(std::string_view flag, const std::string& path) {
     refuse(flag, path, say(sentence::file_not_writable, std::generic_category().message(errno)));
 }
 
-void check_replaceable(const Arguments& arguments, std::string_view flag, const std::string& path, bool is_own) {
+void check_replaceable(const Arguments& arguments, std::string_view flag, const std::string& path,
+                       bool is_own) {
   if (!is_own && !is_free_path(path) && !arguments.has(kForceFlag.name))
     refuse(flag, path, say(kOtherFile), say(kOtherFileHint));
 }
 
-void check_output_path(const Arguments& arguments, std::string_view flag, const std::string& path, FileKind kind) {
+void check_output_path(const Arguments& arguments, std::string_view flag, const std::string& path,
+                       FileKind kind) {
   check_writable(flag, path);
   check_replaceable(arguments, flag, path, is_own_file(path, kind));
 }

@@ -8,17 +8,23 @@
 
 namespace netsplit::cli {
 
-inline constexpr Flag kForceFlag{"--force", "", "", {"let an output replace a file that netsplit did not write", "permite sustituir un archivo que no escribió netsplit"}};
+inline constexpr Flag kForceFlag{"--force",
+                                 "",
+                                 "",
+                                 {"let an output replace a file that netsplit did not write",
+                                  "permite sustituir un archivo que no escribió netsplit"}};
 
 /// Throws BadInput when the file that a flag names cannot be written: a directory, no permission or no such
 /// folder.
 void check_writable(std::string_view flag, const std::string& path);
 
 /// Throws BadInput when a write would destroy a file, and --force is missing. `is_own`: it is earlier output.
-void check_replaceable(const Arguments& arguments, std::string_view flag, const std::string& path, bool is_own);
+void check_replaceable(const Arguments& arguments, std::string_view flag, const std::string& path,
+                       bool is_own);
 
 /// Makes both checks for an output of that kind.
-void check_output_path(const Arguments& arguments, std::string_view flag, const std::string& path, FileKind kind);
+void check_output_path(const Arguments& arguments, std::string_view flag, const std::string& path,
+                       FileKind kind);
 
 enum class Input { scenario, other };
 

@@ -94,7 +94,7 @@ struct ActorClient {
   static constexpr Measure measures[] = {
       {"response",
        Unit::duration,
-       {"response time of successful messages", "tiempo de respuesta de los mensajes atendidos con éxito"},
+       {"response time of messages", "tiempo de respuesta de los mensajes"},
        "tiempo de respuesta",
        MetricRole::response_time},
       {"outcome",

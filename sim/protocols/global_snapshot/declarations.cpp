@@ -35,11 +35,16 @@ const Invariant GlobalSnapshot::invariants[] = {
     {"conservation",
      "snapshot-wrong",
      {"the finished snapshot adds up to the money at the start",
-      "la instantánea terminada suma el dinero que había al principio"}, "", "finish", true},
+      "la instantánea terminada suma el dinero que había al principio"},
+     "",
+     "finish",
+     true},
     {"consistent-cut",
      "snapshot.backward-payments > 0",
      {"no payment is received before the cut and sent after it",
-      "ningún pago se recibe antes del corte y se envía después de él"}, "", "record"}};
+      "ningún pago se recibe antes del corte y se envía después de él"},
+     "",
+     "record"}};
 
 const Total GlobalSnapshot::totals[] = {
     {.name = "snapshot.money",

@@ -112,7 +112,7 @@ struct Load {
   static constexpr Measure measures[] = {
       {"response",
        Unit::duration,
-       {"response time of successful requests", "tiempo de respuesta de las peticiones atendidas con éxito"},
+       {"response time of requests", "tiempo de respuesta de las peticiones"},
        "tiempo de respuesta",
        MetricRole::response_time}};
 

@@ -102,6 +102,7 @@ struct Mnesia {
   void on_indication(Ctx& ctx, const erlang_node::Down& down);
 
   static void observe(Observed<Mnesia>& o);
+  HeldValues held_values() const { return {durable.table.rows.begin(), durable.table.rows.end()}; }
   static void badge(const Mnesia& self, Badge& b);
   static void views(Views<Mnesia>& v);
 

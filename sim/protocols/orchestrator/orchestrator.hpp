@@ -76,7 +76,9 @@ struct Orchestrator {
     Duration recovery_period_block{0};
     static void fields(Fields<Config>& f);
   };
-  static Reaction reaction(const Config& config) { return {.within = config.ask_every + config.patience, .shown = {}}; }
+  static Reaction reaction(const Config& config) {
+    return {.within = config.ask_every + config.patience, .shown = {}};
+  }
   struct Durable {
     /// Who leads, or is to lead; kNobody until a primary has answered.
     NodeId primary = kNobody;

@@ -52,10 +52,6 @@ struct Patroni {
     Timers timers() const;
     bool has_quorum() const { return synchronous_mode && quorum_commit; }
   };
-  /// The key expires, and a replica takes it in its next loop.
-  static Reaction reaction(const Config& config) {
-    return {.within = config.timers().ttl + config.timers().loop_wait, .shown = {}};
-  }
 
   static constexpr bool may_delay_exit = true, depends_on_name = true;
   using Serves = List<Port, leased_keys::Replies, admin::Reports>;

@@ -97,9 +97,10 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
       .assumed();
   static constexpr std::string_view kEngines[] = {"sql", "redis"};
   f.word(
-      "engine", &Config::engine, kEngines,
-      {"with redis, replicas report every second and copy even an empty primary, and semi-sync means WAIT",
-       "con redis, las réplicas informan cada segundo y copian incluso un primario vacío, y semi-sync equivale a WAIT"}).tells_systems_apart();
+       "engine", &Config::engine, kEngines,
+       {"with redis, replicas report every second and copy even an empty primary, and semi-sync means WAIT",
+        "con redis, las réplicas informan cada segundo y copian incluso un primario vacío, y semi-sync equivale a WAIT"})
+      .tells_systems_apart();
   f("appendonly", &Config::appendonly,
     {"whether the data survives a restart", "si los datos sobreviven a un reinicio"})
       .may_become("true")

@@ -160,6 +160,12 @@ struct QuorumStore {
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static void observe(Observed<QuorumStore>& o);
+  HeldValues held_values() const {
+    HeldValues held;
+    for (const auto& [key, entry] : durable.entries) held.emplace_back(key, entry.value);
+    for (const auto& [target, entry] : durable.hints) held.emplace_back(target.second, entry.value);
+    return held;
+  }
   static void badge(const QuorumStore& self, Badge& b);
   static void views(Views<QuorumStore>& v);
 

@@ -99,19 +99,29 @@ constexpr PairProperty<Raft> Raft::pair_properties[] = {
 const Invariant Raft::invariants[] = {
     {"election-safety",
      "two-leaders-in-a-term",
-     {"a term has at most one leader", "cada mandato tiene como mucho un líder"}, "", "elected"},
+     {"a term has at most one leader", "cada mandato tiene como mucho un líder"},
+     "",
+     "elected"},
     {"leader-append-only",
      "leader-rewrites-log",
-     {"a leader only appends to its log", "un líder solo añade entradas a su registro"}, "", "elected"},
+     {"a leader only appends to its log", "un líder solo añade entradas a su registro"},
+     "",
+     "elected"},
     {"log-matching",
      "logs-mismatch",
-     {"logs that share an entry agree up to it", "los registros con una entrada común coinciden hasta ella"}, "", "elected"},
+     {"logs that share an entry agree up to it", "los registros con una entrada común coinciden hasta ella"},
+     "",
+     "elected"},
     {"leader-completeness",
      "leader-lacks-entry",
-     {"a new leader has all committed entries", "un líder nuevo tiene todas las entradas confirmadas"}, "", "first-commit"},
+     {"a new leader has all committed entries", "un líder nuevo tiene todas las entradas confirmadas"},
+     "",
+     "first-commit"},
     {"state-machine-safety",
      "commits-differ",
-     {"all servers commit the same entries", "todos los servidores confirman las mismas entradas"}, "", "first-commit"}};
+     {"all servers commit the same entries", "todos los servidores confirman las mismas entradas"},
+     "",
+     "first-commit"}};
 
 void Raft::Config::fields(Fields<Config>& f) {
   static constexpr std::string_view kReads[] = {"index", "lease"}, kTransports[] = {"tcp", "datagrams"};

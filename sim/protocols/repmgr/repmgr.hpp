@@ -179,9 +179,6 @@ struct Repmgr {
     bool primary_visibility_consensus = false, witness = false;
     static void fields(Fields<Config>& f);
   };
-  static Reaction reaction(const Config& config) {
-    return {.within = config.monitor_interval_secs + (config.connect_timeout + config.reconnect_interval) * config.reconnect_attempts, .shown = {}};
-  }
   /// Its copy of the table repmgr.nodes.
   struct Durable {
     NodeId primary = kNobody;

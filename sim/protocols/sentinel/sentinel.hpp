@@ -36,9 +36,6 @@ struct Sentinel {
     std::uint32_t parallel_syncs = 1;
     static void fields(Fields<Config>& f);
   };
-  static Reaction reaction(const Config& config) {
-    return {.within = config.down_after_milliseconds + kPingPeriod + kHelloPeriod, .shown = {}};
-  }
   /// Sentinel writes these into its settings file.
   struct Durable {
     NodeId primary = kNobody;

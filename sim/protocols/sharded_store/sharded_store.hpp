@@ -145,6 +145,11 @@ struct ShardedStore {
 
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static void observe(Observed<ShardedStore>& o);
+  HeldValues held_values() const {
+    HeldValues held;
+    for (const auto& [key, entry] : durable.entries) held.emplace_back(key, entry.value);
+    return held;
+  }
   static void badge(const ShardedStore& self, Badge& b);
   static void views(Views<ShardedStore>& v);
 

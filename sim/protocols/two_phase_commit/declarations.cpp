@@ -66,10 +66,14 @@ const PairProperty<TwoPhaseCommit> TwoPhaseCommit::pair_properties[] = {
 const Invariant TwoPhaseCommit::invariants[] = {
     {"atomicity",
      "outcomes-differ",
-     {"no node commits while another aborts", "ningún nodo confirma si otro aborta"}, "", "asks-for-votes"},
+     {"no node commits while another aborts", "ningún nodo confirma si otro aborta"},
+     "",
+     "asks-for-votes"},
     {"unanimity",
      "commit-without-yes",
-     {"a commit needs a yes from all participants", "confirmar exige el sí de todos los participantes"}, "", "asks-for-votes"}};
+     {"a commit needs a yes from all participants", "confirmar exige el sí de todos los participantes"},
+     "",
+     "asks-for-votes"}};
 
 const Total TwoPhaseCommit::totals[] = {{.name = "bookings.delayed",
                                          .says = {"local bookings that had to wait for a lock",

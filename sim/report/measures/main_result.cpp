@@ -25,6 +25,7 @@ bool is_main_source(const MeasureSource& source, const LayerEntry& layer, const 
            metric.of == vocabulary.total_of(layer.id, position_named(protocol.totals, result.of));
   if (result.kind == MainResult::Kind::p99)
     return metric.kind == MetricInfo::Kind::measure && source.statistic == Statistic::p99 &&
+           metric.failures != MetricInfo::Failures::left_out &&
            metric.of == vocabulary.measure_of(layer.id, position_named(protocol.measures, result.of));
   if (metric.kind != MetricInfo::Kind::property_seconds) return false;
   const PropertyInfo& property = vocabulary.properties()[metric.of];

@@ -173,9 +173,8 @@ std::int64_t long_waiting_requests(const Simulation& simulation) {
   std::int64_t count = 0;
   simulation.judge().measured().operations().for_each([&](const Operation& request) {
     if (request.outcome != Outcome::invoke || simulation.now() - request.invoked < kShortestStall) return;
-    // A client that has restarted may have forgotten the request.
-    const bool waits =
-        simulation.is_up(request.client) && simulation.nodes().incarnation(request.client) == 0;
+    const bool waits = simulation.judge().measured().operations().waited_until(request, simulation.now()) ==
+                       simulation.now();
     if (waits && histories[request.history].declared.role != MetricRole::effects) ++count;
   });
   return count;
@@ -209,6 +208,11 @@ UserText heading_of(const MeasureEntry& entry) {
   for (char& c : name)
     if (c == '.' || c == '-') c = ' ';
   return {name, entry.spanish.empty() ? name : entry.spanish};
+}
+
+std::string name_of_answers(const std::string& name) {
+  const std::size_t dot = name.rfind('.');
+  return dot == std::string::npos ? name : std::string(name).insert(dot, ".ok");
 }
 
 std::optional<std::string> stem_of_seconds(std::string_view name) {
@@ -270,10 +274,14 @@ std::vector<MeasureSource> measure_sources(const Blueprint& blueprint, std::span
     const bool is_recent = metric.name == "cost.hourly" || metric.kind == MetricInfo::Kind::not_ok;
     const bool is_slow = metric.at_end_only() && metric.role == MetricRole::none;
     const bool covers_systems = !metric.covered.empty();
-    if ((is_slow || is_recent || covers_systems) && !is_asked()) continue;
+    const bool is_of_answers = metric.failures == MetricInfo::Failures::left_out;
+    if ((is_slow || is_recent || covers_systems || is_of_answers) && !is_asked()) continue;
     const Better better = direction(metric, plan);
     // The harm of each system has its own measure.
-    const MeasureMeaning meaning = covers_systems ? MeasureMeaning{} : meaning_of(metric, *plan.vocabulary);
+    const MeasureMeaning meaning =
+        covers_systems || is_of_answers
+            ? MeasureMeaning{metric.is_distribution() ? MeasureKind::statistic : MeasureKind::amount}
+            : meaning_of(metric, *plan.vocabulary);
     if (!metric.is_distribution()) {
       const bool always_known =
           metric.kind != MetricInfo::Kind::property && metric.kind != MetricInfo::Kind::property_after &&
@@ -333,6 +341,7 @@ std::optional<std::int64_t> measure(const MeasureSource& source, const Simulatio
     case MeasureSource::Kind::statistic: {
       const auto whole = measured.statistic(source.of, source.statistic);
       const std::int64_t parts = parts_of(source.entry);
+      if (whole == kNoAnswer.count()) return {};
       if (!whole || parts == 1) return whole;
       const double mean = measured.distribution(source.of).exact_mean();
       return std::llround(mean * static_cast<double>(parts));

@@ -32,7 +32,7 @@ enum class MeasureKind : std::uint8_t {
   failed,
   unknown,
   not_ok,
-  latency,    ///< a statistic of successful operations
+  latency,    ///< a statistic of the durations of operations
   statistic,  ///< any other statistic
   up_in_group,
   up_with_role,
@@ -54,6 +54,11 @@ struct MeasureMeaning {
   bool counts_nodes() const { return kind == MeasureKind::up_in_group || kind == MeasureKind::up_with_role; }
   bool counts_lost_writes() const {
     return role == MetricRole::lost_writes || role == MetricRole::missing_writes;
+  }
+  /// Whether a run has no value if too many requests failed. That is the worst result.
+  bool may_lack_answer() const {
+    return (kind == MeasureKind::latency || role == MetricRole::response_time) &&
+           statistic != Statistic::mean;
   }
   bool is_outage() const { return role == MetricRole::outage || role == MetricRole::write_outage; }
 };
@@ -86,6 +91,9 @@ std::int64_t parts_of(const MeasureEntry& entry);
 
 /// Names a measure in words: "writes acknowledged lost"; "p99(register.latency)": "register latency p99".
 UserText heading_of(const MeasureEntry& entry);
+
+/// "p99(load.ok.response)" of "p99(load.response)": the same statistic without the failed requests.
+std::string name_of_answers(const std::string& name);
 
 /// "undecided" of "undecided.seconds"; nothing of a name that does not end in ".seconds".
 std::optional<std::string> stem_of_seconds(std::string_view name);

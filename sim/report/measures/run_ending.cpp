@@ -28,17 +28,21 @@ void drop_repeated_writes(RunEnding& ending) {
   const std::vector<RunEnding::Amount> all = ending.harms;
   std::erase_if(ending.harms, [&](const RunEnding::Amount& missing) {
     const batch::MeasureMeaning& meaning = ending.entry(missing).meaning;
-    return meaning.role == MetricRole::missing_writes && std::ranges::any_of(all, [&](const RunEnding::Amount& lost) {
-      const batch::MeasureMeaning& of_lost = ending.entry(lost).meaning;
-      return of_lost.role == MetricRole::lost_writes && of_lost.subject == meaning.subject && missing.value <= lost.value;
-    });
+    return meaning.role == MetricRole::missing_writes &&
+           std::ranges::any_of(all, [&](const RunEnding::Amount& lost) {
+             const batch::MeasureMeaning& of_lost = ending.entry(lost).meaning;
+             return of_lost.role == MetricRole::lost_writes && of_lost.subject == meaning.subject &&
+                    missing.value <= lost.value;
+           });
   });
 }
 
 /// A second primary that is paused or fenced keeps its role. It does no harm if no replaced primary
 /// acknowledges a write, and no write is gone.
 void drop_idle_primary(const EndingReader::Values& values, RunEnding& ending) {
-  if (ending.requests.ok == 0 || ending.has_harm(MetricRole::lost_writes) || ending.has_harm(MetricRole::missing_writes)) return;
+  if (ending.requests.ok == 0 || ending.has_harm(MetricRole::lost_writes) ||
+      ending.has_harm(MetricRole::missing_writes))
+    return;
   bool is_measured = false;
   for (std::uint32_t m = 0; m < ending.measures->size(); ++m) {
     const batch::MeasureMeaning& meaning = (*ending.measures)[m].meaning;
@@ -47,7 +51,9 @@ void drop_idle_primary(const EndingReader::Values& values, RunEnding& ending) {
     is_measured = true;
   }
   if (is_measured)
-    std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) { return ending.entry(harm).meaning.role == MetricRole::second_writer; });
+    std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) {
+      return ending.entry(harm).meaning.role == MetricRole::second_writer;
+    });
 }
 
 /// A history has a declined request as failed, because it had no effect. Its client got a regular answer.
@@ -187,6 +193,13 @@ RunEnding ending_of(const Simulation& simulation) {
   for (std::uint32_t m = 0; m < sources.size() && ending.anomalies.empty() && ending.harms.empty(); ++m)
     if (std::ranges::contains(promised, sources[m].entry.name) && values(m) == 0)
       ending.anomalies.push_back({m, 0});
+  if (ending.outage &&
+      simulation.judge().plan().vocabulary->metrics()[sources[ending.outage->measure].of].kind ==
+          MetricInfo::Kind::finding)
+    if (const auto& periods =
+            simulation.judge().measured().finding(sources[ending.outage->measure].of).amounts;
+        periods.size() > 1)
+      ending.longest_outage = Duration{std::ranges::max(periods)};
   if (!ending.main) return ending;
   ending.main->declared = *main_layer(*simulation.judge().plan().vocabulary)->protocol->main_result;
   for (std::uint32_t m = 0; m < sources.size(); ++m)

@@ -64,6 +64,8 @@ struct RunEnding {
   std::int64_t running_members = 0;
   /// These two are empty if they are 0. Of several histories, the longest outage counts.
   std::optional<Amount> killed_members{}, outage{};
+  /// If the outage has several periods. Only a live run has it.
+  std::optional<Duration> longest_outage{};
   Requests requests{};
   std::optional<Main> main{};
 

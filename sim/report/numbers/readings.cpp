@@ -43,14 +43,14 @@ Json metric_json(const Simulation& simulation, std::size_t metric) {
   }
   for (const auto& [name, statistic] : kStatistics) {
     const auto value = measured.statistic(metric, statistic);
-    json[name] = value ? Json(*value) : Json();
+    json[name] = value && *value != kNoAnswer.count() ? Json(*value) : Json();
   }
   return json;
 }
 
 std::string sample_text(const Readings::Column& column, SampledValue sample, Language language) {
   constexpr Text kYes{"yes", "sí"};
-  if (!sample.known) return "-";
+  if (!sample.known) return sample.value == kNoAnswer.count() ? duration_text(kNoAnswer, language) : "-";
   if (column.type == ValueType::flag) return std::string(sample.value != 0 ? kYes.in(language) : "no");
   switch (column.unit) {
     case Unit::none: return count_text(sample.value);

@@ -68,7 +68,8 @@ UserText idle_rules_text(const Simulation& simulation) {
   UserText names;
   for (std::size_t i = 0; i < std::min(idle.size(), kMostNamedRules + 1); ++i)
     names = joined(names, ", ", both(i == kMostNamedRules ? "…" : shown(network.links[idle[i]].pairs.text)));
-  return joined(say(kIdleLinkRules, idle.size(), names), " ", say(network.topology ? kIdleWithTopology : kIdleWithoutTopology));
+  return joined(say(kIdleLinkRules, idle.size(), names), " ",
+                say(network.topology ? kIdleWithTopology : kIdleWithoutTopology));
 }
 
 /// Whether a parameter of the layer singles out this node, as it does a sequencer.
@@ -91,11 +92,14 @@ UserText unformed_cluster(const Simulation& simulation) {
   const Blueprint& blueprint = simulation.blueprint();
   const auto late = late_cluster(simulation);
   if (!late) return {};
-  const UserText nodes{list_in_sentence(late->nodes, blueprint, Language::english), list_in_sentence(late->nodes, blueprint, Language::spanish)};
+  const UserText nodes{list_in_sentence(late->nodes, blueprint, Language::english),
+                       list_in_sentence(late->nodes, blueprint, Language::spanish)};
   if (late->fault == kNoFault)
-    return say(kClusterNeverForms, nodes, late->nodes.size(), late->protocol->formed.word, late->protocol->name);
-  return say(kFaultBeforeCluster, fault_title(late->fault, blueprint), both(simulation.receipts()[late->fault.index()].first_begin - kStart),
-             nodes, late->nodes.size(), late->protocol->formed.word, both(late->safe_time));
+    return say(kClusterNeverForms, nodes, late->nodes.size(), late->protocol->formed.word,
+               late->protocol->name);
+  return say(kFaultBeforeCluster, fault_title(late->fault, blueprint),
+             both(simulation.receipts()[late->fault.index()].first_begin - kStart), nodes, late->nodes.size(),
+             late->protocol->formed.word, both(late->safe_time));
 }
 
 /// Whether the claim reads a property, or a field of one of these nodes.
@@ -143,8 +147,9 @@ std::vector<UserText> run_warnings(const Simulation& simulation) {
         !warning.empty())
       warnings.push_back(say(kWarningAt, both(tally.first - kStart), warning));
   for (const Oddities::Limit& met : oddities.limits)
-    if (!blueprint.scenario.on_purpose.contains(Mistake::model_limit)) warnings.push_back(say(kLimitReached, both(met.time - kStart), name_in_sentence(met.node, blueprint),
-                           met.protocol->name, met.protocol->model_limits[met.limit]));
+    if (!blueprint.scenario.on_purpose.contains(Mistake::model_limit))
+      warnings.push_back(say(kLimitReached, both(met.time - kStart), name_in_sentence(met.node, blueprint),
+                             met.protocol->name, met.protocol->model_limits[met.limit]));
   std::erase_if(warnings, [](const UserText& warning) { return warning.empty(); });
   return warnings;
 }

@@ -28,7 +28,8 @@ class HistorySystems {
     }
     const std::size_t first = firsts->second[static_cast<std::size_t>(&group - scenario_.groups.data())];
     const std::string& system = scenario_.groups[first].system;
-    const bool has_system = !system.empty() && owners_.try_emplace({history, system}, first).first->second == first &&
+    const bool has_system = !system.empty() &&
+                            owners_.try_emplace({history, system}, first).first->second == first &&
                             !std::ranges::contains(scenario_.groups, system, &Group::name);
     return has_system ? system : scenario_.groups[first].name;
   }
@@ -47,7 +48,10 @@ std::shared_ptr<const Vocabulary> vocabulary_of(const Scenario& scenario, std::u
   for (const Group& group : scenario.groups) {
     std::vector<LayerEntry> layers;
     for (const StackEntry& entry : group.stack)
-      layers.push_back({LayerId{layer++}, entry.name, entry.protocol, entry.instance, group.system, systems.name(group, entry.protocol->history)});
+      layers.push_back(
+          {LayerId{layer++}, entry.name, entry.protocol, entry.instance, group.system,
+           systems.name(group,
+                        entry.protocol->held_values != nullptr ? "register" : entry.protocol->history)});
     vocabulary->add_group(group.name, {group.first, group.count}, std::move(layers));
   }
   for (const Step& step : scenario.timeline) vocabulary->add_fault(step.name);

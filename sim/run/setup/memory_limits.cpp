@@ -45,7 +45,8 @@ std::vector<NodeId> ScenarioDeployment::groups() const {
       if (group.system == system_) own_protocols.insert(entry.protocol->name);
   for (const Group& group : scenario_.groups)
     for (const StackEntry& entry : group.stack)
-      if (group.system != system_ && own_protocols.contains(entry.protocol->name)) rivals.insert(group.system);
+      if (group.system != system_ && own_protocols.contains(entry.protocol->name))
+        rivals.insert(group.system);
   for (const Group& group : scenario_.groups)
     if (!rivals.contains(group.system)) firsts.push_back(group.first);
   return firsts;
@@ -93,12 +94,17 @@ const Group& ScenarioDeployment::group_of(NodeId node) const {
   });
 }
 
-Surroundings surroundings_of(const Scenario& scenario, const Group& own, const ProtocolInfo& protocol, const ScenarioDeployment& deployment) {
+Surroundings surroundings_of(const Scenario& scenario, const Group& own, const ProtocolInfo& protocol,
+                             const ScenarioDeployment& deployment) {
   deployment.look_from(own);
   const NetworkSpec& network = scenario.network;
-  Surroundings around{.has_distances = network.zones || network.topology || !network.links.empty(), .deployment = &deployment, .first = own.first, .count = own.count};
+  Surroundings around{.has_distances = network.zones || network.topology || !network.links.empty(),
+                      .deployment = &deployment,
+                      .first = own.first,
+                      .count = own.count};
   for (const Group& group : scenario.groups)
-    if (group.system == own.system && std::any_of(group.stack.begin(), group.stack.end(),
+    if (group.system == own.system &&
+        std::any_of(group.stack.begin(), group.stack.end(),
                     [&](const StackEntry& entry) { return entry.protocol->name == protocol.name; })) {
       around.nodes += group.count;
       around.at_start += group.absent ? 0 : group.count;

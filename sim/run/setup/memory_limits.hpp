@@ -48,7 +48,8 @@ class ScenarioDeployment final : public Deployment {
 };
 
 /// Describes the place of a layer of `own`. Counts the nodes of its system that have the protocol.
-Surroundings surroundings_of(const Scenario& scenario, const Group& own, const ProtocolInfo& protocol, const ScenarioDeployment& deployment);
+Surroundings surroundings_of(const Scenario& scenario, const Group& own, const ProtocolInfo& protocol,
+                             const ScenarioDeployment& deployment);
 
 /// Adds an error for each layer whose parameters cannot work, and for each whose tables need more than
 /// kMostProtocolMemory. The second error gives the number of nodes that would fit.

@@ -176,13 +176,15 @@ class Wirer {
 
   /// A layer sees only its own system, unless no node there serves the port.
   void separate_peers() {
-    if (std::ranges::all_of(scenario_.groups, [](const Group& group) { return group.system.empty(); })) return;
+    if (std::ranges::all_of(scenario_.groups, [](const Group& group) { return group.system.empty(); }))
+      return;
     std::map<std::pair<std::string_view, PortId>, std::size_t> lists;
     for (LayerWiring& layer : wiring_.layers) {
       const std::string& system = scenario_.groups[layer.group.index()].system;
       for (const PortId port : layer.ports) {
         const auto [list, is_new] = lists.try_emplace({system, port}, port.index());
-        if (std::vector<NodeId> own = is_new ? servers_in(system, port) : std::vector<NodeId>{}; !own.empty()) {
+        if (std::vector<NodeId> own = is_new ? servers_in(system, port) : std::vector<NodeId>{};
+            !own.empty()) {
           list->second = wiring_.peers.size();
           wiring_.peers.push_back(std::move(own));
         }

@@ -169,7 +169,7 @@ ExportFormat history_format() {
         if (file.path().ends_with(".edn")) return std::make_unique<EdnHistory>(names, file, options);
         return std::make_unique<JsonHistory>(names, file, options);
       },
- FileKind::history};
+      FileKind::history};
 }
 
 }  // namespace netsplit

@@ -250,7 +250,7 @@ ExportFormat pcapng_format() {
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         return std::make_unique<Pcapng>(names, file, options);
       },
- FileKind::pcapng};
+      FileKind::pcapng};
 }
 
 }  // namespace netsplit

@@ -175,7 +175,7 @@ ExportFormat shiviz_format() {
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         return std::make_unique<Shiviz>(names, file, options);
       },
- FileKind::shiviz};
+      FileKind::shiviz};
 }
 
 }  // namespace netsplit

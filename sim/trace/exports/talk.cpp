@@ -144,7 +144,7 @@ ExportFormat graphml_format() {
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         return std::make_unique<GraphmlTalk>(names, file, options);
       },
- FileKind::graphml};
+      FileKind::graphml};
 }
 
 ExportFormat dot_format() {
@@ -156,7 +156,7 @@ ExportFormat dot_format() {
       [](const TraceNames& names, OutputFile& file, const ExportOptions& options) -> std::unique_ptr<Export> {
         return std::make_unique<DotTalk>(names, file, options);
       },
- FileKind::dot};
+      FileKind::dot};
 }
 
 }  // namespace netsplit
