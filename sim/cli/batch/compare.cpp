@@ -15,6 +15,7 @@
 #include "sim/batch/figure.hpp"
 #include "sim/batch/goal.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
+#include "sim/cli/batch/compare.hpp"
 #include "sim/cli/batch/comparison.hpp"
 #include "sim/cli/batch/members_flags.hpp"
 #include "sim/cli/batch/out_folder.hpp"
@@ -317,7 +318,7 @@ ComparedRuns make_runs(const batch::Prepared& prepared, const Registry& registry
   return made;
 }
 
-int compare(const Arguments& arguments, const Terminal& terminal) {
+int compare_rows(const Arguments& arguments, const Terminal& terminal, bool must_recommend) {
   if (arguments.has("--print-faults")) {
     print_bytes(
         advice::subject_of(advice::system_called(arguments.value("--system").value_or("pekko"))).catalogue());
@@ -352,6 +353,7 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
   if (end.signal != 0 && end.progress.done() == 0) return exit_code::interrupted(end.signal);
 
   Comparison comparison(prepared, *store, terminal, head);
+  const bool recommends = advice && advice->finding == advice::Finding::recommended;
   if (advice) comparison.set_advice(std::move(*advice));
   const ComparisonSpec own = own_comparison(prepared.plan, registry);
   comparison.make_tables(keys, own, goal);
@@ -380,11 +382,21 @@ int compare(const Arguments& arguments, const Terminal& terminal) {
   if (out) make_folder(*out);
   if (out) comparison.write(*out, command, closing, x, !has_plan);
   const int code = code_of(end, *store);
-  return code == exit_code::as_stated && tell_untested(prepared, *store, terminal) ? exit_code::not_as_stated
-                                                                                   : code;
+  if (code != exit_code::as_stated) return code;
+  return tell_untested(prepared, *store, terminal) || (must_recommend && !recommends)
+             ? exit_code::not_as_stated
+             : code;
+}
+
+int compare(const Arguments& arguments, const Terminal& terminal) {
+  return compare_rows(arguments, terminal, false);
 }
 
 }  // namespace
+
+int recommend_settings(const Arguments& arguments, const Terminal& terminal) {
+  return compare_rows(arguments, terminal, true);
+}
 
 Command compare_command() {
   Command command;

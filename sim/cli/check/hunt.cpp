@@ -386,11 +386,11 @@ Command hunt_command() {
       "Each run has its own seed and, with --vary, its own random faults. The result is always the failing run "
       "with the lowest number, however many processes search. netsplit then removes faults, nodes and "
       "time as long as the expectation still fails, and writes the reduced scenario. Exit code: 0 if a "
-      "run was found, 1 if not. docs/guides/hunt.md explains the method.",
+      "run was found, 1 if not, 2 if the scenario tests nothing. docs/guides/hunt.md explains the method.",
       "Cada ejecución tiene su propia semilla y, con --vary, sus propios fallos aleatorios. El resultado es "
       "siempre la ejecución fallida de menor número, sea cual sea el número de procesos. Después "
       "netsplit quita fallos, nodos y tiempo mientras la expectativa siga incumpliéndose, y escribe el "
-      "escenario reducido. Código de salida: 0 si halló una ejecución, 1 si no. docs/guides/hunt.md explica "
+      "escenario reducido. Código de salida: 0 si halló una ejecución, 1 si no, 2 si el escenario no prueba nada. docs/guides/hunt.md explica "
       "el método."};
   command.flags = flags();
   command.examples = {

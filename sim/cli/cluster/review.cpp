@@ -1,9 +1,11 @@
 // netsplit review: the risks of a cluster's settings. Without a file, it chooses the settings.
 
 #include <algorithm>
+#include <ranges>
 
 #include "sim/base/say.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
+#include "sim/cli/batch/compare.hpp"
 #include "sim/cli/batch/members_flags.hpp"
 #include "sim/cli/batch/members_plan.hpp"
 #include "sim/cli/batch/out_folder.hpp"
@@ -21,6 +23,7 @@ constexpr Text kReviewNeedsSize{"these files do not give the size of the cluster
                                 "estos archivos no indican el tamaño del clúster"};
 constexpr Text kReviewNeedsSizeHint{"add either --nodes N or --members FILE",
                                     "añada --nodes N o bien --members ARCHIVO"};
+constexpr Text kReviewOfPrimary{"Primary {}:\n", "Primario {}:\n"};
 constexpr Text kReviewProgress{"testing the settings and changes to them: {} runs",
                                "probando los ajustes y posibles cambios: {} ejecuciones"};
 
@@ -44,21 +47,23 @@ constexpr std::string_view kOnlyWithFile[] = {"--define", "--env", "--strict", "
 constexpr std::string_view kOnlyWithoutFile[] = {"--system",     "--splits", "--rates", "--print-faults",
                                                  "--strategies", "--over",   "--seeds", "--set"};
 
-int review_settings(const Arguments& arguments, const Terminal& terminal) {
-  for (const std::string_view flag : kOnlyWithoutFile)
-    if (arguments.has(flag))
-      throw BadInput(std::string(flag), say(kReviewFlagWithoutFile),
-                     say(flag == "--set" ? kReviewUseDefine : kReviewFlagWithoutFileHint));
+/// The review of one cluster, or of one of Sentinel's primaries.
+struct Answer {
+  bool passes = false;
+  std::string primary, text, html{};
+  Json json{};
+};
+
+Answer answer_for(config::Settings settings, bool is_only_one, const Arguments& arguments,
+                  const Terminal& terminal) {
   const Language language = terminal.language;
-  const inquiry::Input input =
-      inquiry::read_input(inquiry::Job::review, arguments.words(), settings_request(arguments));
-  const config::Settings& settings = input.settings.value();
-  if (!settings.warnings.empty()) complain(terminal, settings.warnings);
   if (settings.unsupported && !arguments.has("--json")) {
     TextPage page(terminal.colour);
     config::add_key_lists(page, settings, language);
     print(terminal, page.text());
   }
+  if (!is_only_one) settings.other_primaries.clear();
+  const inquiry::Input input{inquiry::Job::review, settings};
   const inquiry::Request request =
       read_request(input.job, typed_fields(arguments, config::Field::nodes, config::Field::exhaustive), {});
   if (lacks_size(input, request) || (arguments.has("--nodes") && arguments.has("--members")))
@@ -79,18 +84,57 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
   };
   inquiry::Inquiry asked(input, request, registry, {.jobs = jobs_of(arguments), .go_on = go_on},
                          terminal.programs);
-  if (settings.unread.empty()) search = asked.search();
+  if (is_only_one && settings.unread.empty() && settings.defects.empty()) search = asked.search();
   asked.finish();
   const review::Review& found = *asked.review();
   bar.clear();
   const bool is_json = arguments.has("--json");
-  const std::string text =
-      review_text(found, terminal.program, arguments.has("--details"), language, terminal.colour && !is_json);
-  if (is_json) print_bytes(to_report_json(review_json(found, terminal.program, language).add("text", text)));
-  else print(terminal, text);
-  if (out) write_report(*out, asked.html({language, terminal.program}));
-  return found.is_safe() && !(arguments.has("--strict") && found.fails_strictly) ? exit_code::as_stated
-                                                                                 : exit_code::not_as_stated;
+  Answer answer{found.is_safe() && !(arguments.has("--strict") && found.has_advice()), settings.root,
+                review_text(found, terminal.program, arguments.has("--details"), language,
+                            terminal.colour && !is_json)};
+  if (!is_only_one) answer.text.insert(0, format(language, kReviewOfPrimary, printable(settings.root)));
+  if (is_json) answer.json = review_json(found, terminal.program, language);
+  if (out) answer.html = asked.html({language, terminal.program});
+  return answer;
+}
+
+/// One that fails comes first.
+std::vector<Answer> answers_for(const Arguments& arguments, const Terminal& terminal) {
+  config::SettingsRequest request = settings_request(arguments);
+  request.reads_each_primary = true;
+  config::Settings first =
+      inquiry::read_input(inquiry::Job::review, arguments.words(), request).settings.value();
+  if (!first.warnings.empty()) complain(terminal, first.warnings);
+  std::vector<config::Settings> all = std::exchange(first.of_other_primaries, {});
+  all.insert(all.begin(), std::move(first));
+  std::vector<Answer> answers;
+  answers.reserve(all.size());
+  for (const config::Settings& settings : all)
+    answers.push_back(answer_for(settings, all.size() == 1, arguments, terminal));
+  std::ranges::stable_sort(answers, {}, &Answer::passes);
+  return answers;
+}
+
+int review_settings(const Arguments& arguments, const Terminal& terminal) {
+  for (const std::string_view flag : kOnlyWithoutFile)
+    if (arguments.has(flag))
+      throw BadInput(std::string(flag), say(kReviewFlagWithoutFile),
+                     say(flag == "--set" ? kReviewUseDefine : kReviewFlagWithoutFileHint));
+  std::vector<Answer> answers = answers_for(arguments, terminal);
+  Answer& worst = answers.front();
+  std::string text = worst.text;
+  for (const Answer& other : answers | std::views::drop(1)) text += "\n" + other.text;
+  if (arguments.has("--json")) {
+    Json others = Json::array();
+    for (Answer& other : answers | std::views::drop(1)) others.push(other.json.add("primary", other.primary));
+    if (answers.size() > 1)
+      worst.json.add("primary", worst.primary).add("other-primaries", std::move(others));
+    print_bytes(to_report_json(worst.json.add("text", text)));
+  } else {
+    print(terminal, text);
+  }
+  if (const auto out = arguments.value("--out")) write_report(*out, worst.html);
+  return worst.passes ? exit_code::as_stated : exit_code::not_as_stated;
 }
 
 /// Gives the answer of `compare` with the same flags.
@@ -103,7 +147,7 @@ int choose_settings(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.has("--product") && !arguments.has("--system")) refuse("--product");
   if (!describes_members(arguments) && !arguments.has("--print-faults"))
     throw BadInput("review", say(kReviewNeedsInput), say(kReviewNeedsInputHint));
-  return compare_command().act(arguments, terminal);
+  return recommend_settings(arguments, terminal);
 }
 
 int review_or_choose(const Arguments& arguments, const Terminal& terminal) {
@@ -132,8 +176,8 @@ std::vector<Flag> review_flags() {
   flags.push_back({"--primary",
                    "",
                    "NAME",
-                   {"the primary to review, if Sentinel monitors several. Default: the first",
-                    "el primario que se revisa, si Sentinel vigila varios. Por defecto, el primero"},
+                   {"the primary to review, if Sentinel monitors several. Default: all",
+                    "el primario que se revisa, si Sentinel vigila varios. Por defecto, todos"},
                    false,
                    FlagGroup::settings});
   constexpr std::string_view kAsInCompare[] = {"--product", "--env", "--strategies", "--over",
@@ -149,8 +193,8 @@ std::vector<Flag> review_flags() {
       {"--strict",
        "",
        "",
-       {"with FILE: also exit with 1 for a key that was not understood, a risk of restarts, a missing resolver or a missed goal",
-        "con FILE: sale con 1 también por una clave sin entender, por un riesgo de los reinicios, por falta de resolutor o por un objetivo incumplido"}},
+       {"with FILE: also exit with 1 for a warning or an advised change",
+        "con FILE: sale con 1 también por un aviso o un cambio aconsejado"}},
       {"--out", "", "DIR", {"write report.html into this folder", "escribe report.html en esta carpeta"}},
       {"--json", "", "", {"print the answer as JSON", "imprime la respuesta como JSON"}}};
   flags.append_range(own);
@@ -171,8 +215,8 @@ Command review_command() {
       "netsplit runs a catalogue of faults on a model of your cluster. With FILE, it prints a verdict, the lines to change with their steps, and what gets better and worse (docs/guides/clusters.md). Without FILE, it recommends settings (docs/guides/clusters.md). FILE is an application.conf, App.config, vm.args, sys.config, patroni.yml, the output of patronictl show-config, repmgr.conf, sentinel.conf or redis.conf, a file with -D flags, or YAML that contains these. Earlier files override later ones, unless the program has an order of its own.",
       "netsplit prueba un catálogo de fallos en un modelo de su clúster. Con FILE, imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué empeora (docs/guides/clusters.md). Sin FILE, recomienda unos ajustes (docs/guides/clusters.md). FILE es un application.conf, App.config, vm.args, sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf, sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes, salvo que el programa tenga su propio orden."};
   command.exit = {
-      "0 safe, 1 unsafe, 2 wrong input or not modelled. Without a file there is no verdict, and the code is never 1",
-      "0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar. Sin archivo no hay veredicto, y el código nunca es 1"};
+      "0 safe, 1 not safe or no verdict, 2 wrong input or not modelled. Without a file: 0 if it recommends a setting, otherwise 1",
+      "0 seguro, 1 inseguro o sin veredicto, 2 entrada incorrecta o sin modelar. Sin archivo: 0 si recomienda un ajuste, y si no, 1"};
   command.flags = review_flags();
   command.common_flags = {"--nodes",         "--members",  "--system",  "--zones",  "--lease", "--failover",
                           "--longest-pause", "--may-lose", "--details", "--strict", "--out",   "--json"};

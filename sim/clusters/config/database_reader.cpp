@@ -19,9 +19,7 @@ constexpr Text kWantsNumber{"{} needs a whole number from {} to {}, without a un
     kWithoutKeyHint{"to review the other settings, remove this line from a copy",
                     "para revisar los demás ajustes, quite esta línea en una copia"},
     kAllAlike{"All hosts have these settings.", "Todas las máquinas tienen estos ajustes."},
-    kNewKey{
-        "netsplit does not know this key, and its name is not about replication, persistence or failover",
-        "netsplit no conoce esta clave, y su nombre no trata de la replicación, la persistencia ni el relevo"},
+    kNewKey{"{}. It knows those up to {}", "{}. Conoce las que hay hasta {}"},
     kMisspeltKey{"this key is unknown. Did you mean {}?", "esta clave no existe. ¿Quiso decir {}?"};
 
 /// The spellings of former versions and of Valkey.
@@ -159,14 +157,14 @@ void DatabaseEntries::note_other(const Lookup& lookup, const Entry& entry) {
   const Bearing bearing = bearing_of(lookup.section, lookup.key, entry.value);
   if (bearing == Bearing::none) return;
   const std::string_view meant = misspelt_key(lookup.listed_as, settings.product.family);
-  const bool is_new = bearing == Bearing::unknown && entry.is_printed && meant.empty() &&
-                      !is_about_failover(lookup.section, lookup.key);
-  if ((bearing != Bearing::unknown || is_new) &&
+  if (bearing != Bearing::unknown &&
       !std::ranges::contains(settings.not_modelled, lookup.listed_as, &KeyNote::key))
-    settings.not_modelled.push_back({is_plain_key(lookup.listed_as) ? lookup.listed_as : "…", entry.origin,
-                                     "", is_new ? say(kNewKey) : UserText{}});
-  if (bearing == Bearing::slight || is_new) return;
+    settings.not_modelled.push_back({is_plain_key(lookup.listed_as) ? lookup.listed_as : "…", entry.origin});
+  if (bearing == Bearing::slight) return;
   UserText remark = say(bearing == Bearing::unknown ? kUnknownKey : kDecisiveKey);
+  if (const std::string_view release = newest_release(lookup.section);
+      bearing == Bearing::unknown && !release.empty())
+    remark = say(kNewKey, remark, release);
   if (!meant.empty()) settings.warnings.add(warning_at(entry.origin, remark = say(kMisspeltKey, meant)));
   settings.add_doubtful(lookup.listed_as, entry.origin, remark);
 }
@@ -181,7 +179,10 @@ Settings DatabaseEntries::finish(const std::function<Lookup(const std::string&)>
       if (!key.real_default.empty() && !lacks_file) values[std::string(key.parameter)] = key.real_default;
       continue;
     }
-    values[std::string(key.parameter)] = parameter_value(key, *entry);
+    // Since version 3.2, Patroni raises a timer of 0 to its least value, as it does one of 1.
+    const bool is_raised = key.family == Family::patroni && key.kind == DatabaseKey::Kind::seconds &&
+                           key.least > 0 && entry->value == "0" && !values.contains(kAdjustsTimers);
+    values[std::string(key.parameter)] = is_raised ? "1s" : parameter_value(key, *entry);
     if (key.kind == DatabaseKey::Kind::synchronous && entry->value == "quorum")
       values[kQuorumCommit] = "true";
     settings.read.push_back({std::string(key.key), entry->origin, entry->value});

@@ -26,8 +26,6 @@ class DatabaseEntries {
     Origin origin;
     /// Of two entries for a key, the higher one counts. Of two equal ones, the later counts.
     std::pair<int, int> rank{};
-    /// A running server has printed it.
-    bool is_printed = false;
   };
   /// Where a key that netsplit does not model is looked up, and the name under which it is listed.
   struct Lookup {

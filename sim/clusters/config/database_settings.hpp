@@ -26,8 +26,6 @@ struct DatabaseFile {
   bool is_partial = false;
   /// The key of a text inside YAML. Otherwise empty.
   std::string key{};
-  /// It is the output of CONFIG GET.
-  bool is_printed = false;
 
   /// Whether the program itself could open it: it is neither standard input nor a text inside YAML.
   bool is_plain_file() const { return key.empty() && !is_partial && source.path != "stdin"; }

@@ -1,6 +1,6 @@
-// Sources: Patroni 4.0, validator.py and its list of PostgreSQL's parameters; repmgr 5.5, configdata.c;
-// Redis 8.8 and Valkey 9.1, CONFIG GET and sentinel.c; reference.conf of Pekko's modules; Erlang's manual of
-// kernel.
+// Sources: Patroni 5.0, validator.py, its manual and its list of PostgreSQL's parameters; repmgr 5.5,
+// configdata.c; Redis 8.8 and Valkey 9.1, CONFIG GET and sentinel.c; the release notes up to Redis 8.12 and
+// Valkey 9.2; reference.conf of Pekko's modules; Erlang's manual of kernel.
 
 #include "sim/clusters/config/known_keys.hpp"
 
@@ -36,6 +36,9 @@ constexpr ValuedKeys kDecisiveKeys[] = {
      "postgresql.recovery_conf.recovery_target postgresql.recovery_conf.recovery_target_lsn "
      "postgresql.recovery_conf.recovery_target_name postgresql.recovery_conf.recovery_target_time postgresql.recovery_conf.recovery_target_xid"},
     {Section::patroni, "postgresql.recovery_conf.recovery_target_timeline", "latest"},
+    {Section::patroni, "synchronous_cross_site", "any"},
+    {Section::patroni,
+     "postgresql.parameters_*.synchronous_commit postgresql.parameters_*.synchronous_standby_names"},
     {Section::patroni, "watchdog.safety_margin", "5"},
     {Section::patroni, "watchdog.driver", "default"},
     {Section::postgres, "fsync full_page_writes", kOnWords},
@@ -49,6 +52,8 @@ constexpr ValuedKeys kDecisiveKeys[] = {
     {Section::repmgr, "failover_delay promote_delay recovery_min_apply_delay", "0"},
     {Section::redis, "appendfsync", "always everysec"},
     {Section::redis, "no-appendfsync-on-rewrite", kOffWords},
+    // Each start loads only this file, and skips the append-only file.
+    {Section::redis, "preload-file"},
     // A replica drops its link after repl-timeout without a ping.
     {Section::redis, "repl-ping-replica-period", "1..59"},
     {Section::redis, "replica-priority", "100"},
@@ -113,8 +118,9 @@ constexpr ValuedKeys kSlightKeys[] = {
     {Section::redis,
      "replica-ignore-disk-write-errors repl-disable-tcp-nodelay dual-channel-replication-enabled repl-mptcp "
      "import-mode aof-load-corrupt-tail-max-size key-load-delay rdb-key-save-delay replica-full-sync-buffer-limit "
-     "repl-diskless-sync-max-replicas",
+     "repl-diskless-sync-max-replicas repl-compression repl-throttling-enabled",
      kOffWords},
+    {Section::redis, "repl-compression-max-latency", "100"},
     {Section::redis, "repl-ping-replica-period shutdown-timeout", "10"},
     {Section::redis, "repl-backlog-size", "1mb 1048576 10mb 10485760"},
     {Section::redis, "repl-backlog-ttl", "3600"},
@@ -129,20 +135,13 @@ constexpr ValuedKeys kSlightKeys[] = {
     // A slow name server blocks a sentinel.
     {Section::sentinel, "resolve-hostnames", kOffWords}};
 
-constexpr std::string_view kFailoverWords =
-    "repl replic* slave* master* primar* standby* sync* fsync psync resync* failover* sentinel* quorum* promot* "
-    "aof append* rdb* save* bgsave persist* snapshot* durab*";
-constexpr std::string_view kFailoverWordsOfPostgres =
-    "wal commit* recovery rewind* timeline* slot* leader* failsafe* watchdog* fenc* demot* dcs ttl lag loop retry "
-    "nofailover nosync nostream";
-
 struct OtherKeyLists {
   std::string_view slight, without_bearing;
 };
 
 /// By Section.
 constexpr OtherKeyLists kOtherKeyLists[] = {
-    {"tags.failover_priority tags.sync_priority",
+    {"tags.failover_priority tags.sync_priority site",
      "name scope namespace x-* log.* ctl.* restapi.* bootstrap.* slots.* ignore_slots.* permanent_slots.* "
      "permanent_replication_slots.* tags.* watchdog.device "
      "thread_pool_size thread_stack_size etcd.host etcd.hosts etcd.url "
@@ -208,7 +207,10 @@ constexpr OtherKeyLists kOtherKeyLists[] = {
      "replica-announce-ip replica-announce-port replica-lazy-flush replicaof req-res-logfile requirepass "
      "sanitize-dump-payload save set-max-* set-proc-title slot-migration-* slowlog-* socket-mark-id stream-* "
      "supervised syslog-* tcp-* timeout tls-* tracking-table-max-keys unixsocket* use-exit-on-panic user "
-     "vset-* watchdog-period zset-max-* search-* ts-* bf-* cf-*"},
+     "vset-* watchdog-period zset-max-* search-* ts-* bf-* cf-* "
+     "backupdirname backup-sealed-ttl off-cpu-tracking hash-*-template-entries "
+     "hash-rdb-load-template-disassembly-threshold forkless-infrastructure-enabled forkless-policy "
+     "hotkeys-* maxclients-reserved priority-preemptive-poll-interval-us priority-subnets"},
     {"client-reconfig-script",
      "announce-* auth-pass auth-user config-epoch current-epoch deny-scripts-reconfig known-replica "
      "known-sentinel leader-epoch myid notification-script rename-command "
@@ -282,12 +284,10 @@ Bearing bearing_of(Section section, std::string_view key, std::string_view value
   return is_known ? Bearing::none : Bearing::unknown;
 }
 
-bool is_about_failover(Section section, std::string_view key) {
-  const bool is_of_postgres = section == Section::patroni || section == Section::postgres;
-  return section == Section::sentinel || has_word(key, "-_.", [&](std::string_view word) {
-           return fits_any(word, kFailoverWords) ||
-                  (is_of_postgres && fits_any(word, kFailoverWordsOfPostgres));
-         });
+std::string_view newest_release(Section section) {
+  if (section == Section::patroni) return "Patroni 5.0";
+  if (section == Section::repmgr) return "repmgr 5.5";
+  return section == Section::redis || section == Section::sentinel ? "Redis 8.12, Valkey 9.2" : "";
 }
 
 bool is_listed_key(Section section, std::string_view key) {

@@ -38,9 +38,8 @@ inline constexpr Text kRightKey{"the right key is {}", "la clave correcta es {}"
 /// `value` is in lower case. O(length of the section's lists).
 Bearing bearing_of(Section section, std::string_view key, std::string_view value);
 
-/// Whether a word in the name of an unknown key is about replication, persistence or failover. Nothing else
-/// is known about the keys of a later release.
-bool is_about_failover(Section section, std::string_view key);
+/// The newest releases whose keys the section's lists have. Empty if the lists follow no single release.
+std::string_view newest_release(Section section);
 
 /// Whether the section's lists have this very key, and not only a pattern that fits it.
 bool is_listed_key(Section section, std::string_view key);

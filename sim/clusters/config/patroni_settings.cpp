@@ -118,6 +118,12 @@ std::string patroni_key_of(const YamlValue& value, Wrapping wrapping) {
 /// An unknown section is listed once, by its own name.
 DatabaseEntries::Lookup patroni_lookup(const std::string& key) {
   if (key.starts_with(kParameters)) return {Section::postgres, key.substr(kParameters.size()), key};
+  // postgresql.parameters_primary and its siblings override the parameters for one role.
+  if (const std::size_t dot = key.find('.', kParameters.size());
+      key.starts_with("postgresql.parameters_") && dot != std::string::npos)
+    return key.contains(".synchronous_")
+               ? DatabaseEntries::Lookup{Section::patroni, key, key}
+               : DatabaseEntries::Lookup{Section::postgres, key.substr(dot + 1), key};
   const bool is_known_section =
       is_below(key, {"postgresql.", "watchdog.", "tags.", "etcd.", "etcd3.", "restapi."});
   return {Section::patroni, listed_patroni_key(key),
@@ -162,6 +168,7 @@ class PatroniReader {
     if (settings.product.version[0] == kLatest)
       settings.assumed.push_back(names.sentence(say(kPatroniVersion), Field::product));
     if (settings.product.version < kAdjustingPatroni) settings.parameters.values[kAdjustsTimers] = "false";
+    note_defects();
     if (settings.arbiters && settings.arbiters->number == 1)
       settings.warnings.add(
           warning_at(settings.arbiters->source.origin, say(kOneStore, names.of(Field::arbiter_zones))));
@@ -223,6 +230,24 @@ class PatroniReader {
     return values;
   }
 
+  /// Sources: Patroni's pull request 2689, and the release notes of 3.1.2.
+  void note_defects() {
+    constexpr Text kTakesKeyBack{
+        "Before version 3.0.3, a primary that was cut off with a member of etcd can take the leader key back. All writes since the failover are then lost, also in the synchronous mode.",
+        "Antes de la versión 3.0.3, un primario que quedó aislado con un miembro de etcd puede recuperar la clave de líder. Se pierden entonces todas las escrituras posteriores al relevo, también en modo síncrono."},
+        kConfirmsAtRestart{
+            "Before version 3.1.2, a restart of Patroni confirms the commits that wait for a replica. They are lost if another server was promoted meanwhile.",
+            "Antes de la versión 3.1.2, un reinicio de Patroni confirma las transacciones que esperan a una réplica. Se pierden si entretanto se promovió otro servidor."};
+    Settings& settings = entries_.settings;
+    const bool has_old_api =
+        std::ranges::any_of(files_, [](const File& file) { return file.has_key({"etcd."}); });
+    if (settings.product.version < Version{3, 0, 3} && !has_old_api)
+      settings.defects.push_back(say(kTakesKeyBack));
+    if (settings.product.version < Version{3, 1, 2} &&
+        (entries_.is_on("synchronous_mode") || entries_.value("synchronous_mode") == "quorum"))
+      settings.defects.push_back(say(kConfirmsAtRestart));
+  }
+
   void ignore(const std::string& key, const Origin& origin, const UserText& why, bool warns = false) {
     entries_.settings.no_effect.push_back({key, origin, "", why});
     if (warns) entries_.settings.warnings.add(warning_at(origin, why));
@@ -270,7 +295,7 @@ class PatroniReader {
                say(kSetByOperator, key == "ttl" ? "leaderLeaseDurationSeconds" : "syncPeriodSeconds"));
       } else {
         hosts_.add(key, one.text, origin, order);
-        if (key != kAllowlistKey) entries_.put(key, {one.text, origin, {own, order}, is_printed});
+        if (key != kAllowlistKey) entries_.put(key, {one.text, origin, {own, order}});
         if (key.starts_with("standby_cluster.")) standby_key_ = key;
         if (key == "citus.group") citus_ = origin;
       }

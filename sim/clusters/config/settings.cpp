@@ -115,8 +115,9 @@ void Settings::declare_harmless(const std::vector<std::string>& keys) {
   }
 }
 
-Settings read_settings(const SettingsRequest& request) {
-  Sources sources = load_sources(request);
+namespace {
+
+Settings settings_in(Sources sources, const SettingsRequest& request) {
   bool is_erlang = !sources.erlang.empty();
   if (is_erlang && !sources.akka_file.empty()) {
     if (!request.product)
@@ -157,6 +158,7 @@ Settings read_settings(const SettingsRequest& request) {
                                                                      .names = request.names})
                                   : akka_settings(sources.hocon, request, sources.options);
   settings.files = std::move(sources.files);
+  if (!is_database) settings.manifests = std::move(sources.manifests);
   settings.warnings.add(sources.warnings);
   for (const KeyNote& note : sources.unread)
     if (!is_database && !is_erlang) settings.add_unread(note.key, note.origin, note.remark);
@@ -168,6 +170,20 @@ Settings read_settings(const SettingsRequest& request) {
   for (std::vector<KeyNote>* notes : {&settings.read, &settings.not_modelled, &settings.no_effect})
     std::ranges::stable_sort(*notes, {}, by_place);
   std::ranges::stable_sort(settings.unread, {}, by_place);
+  return settings;
+}
+
+}  // namespace
+
+Settings read_settings(const SettingsRequest& request) {
+  const Sources sources = load_sources(request);
+  Settings settings = settings_in(sources, request);
+  if (!request.reads_each_primary || !request.primary.empty()) return settings;
+  SettingsRequest other = request;
+  for (const std::string& name : settings.other_primaries) {
+    other.primary = name;
+    settings.of_other_primaries.push_back(settings_in(sources, other));
+  }
   return settings;
 }
 

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -90,6 +91,19 @@ struct FileNote {
   UserText read_as;
 };
 
+/// The different values in the manifests of Kubernetes among the files.
+struct Manifests {
+  /// "Deployment" and "StatefulSet".
+  std::set<std::string> kinds{};
+  /// 0 stands for a value that is no number.
+  std::set<std::size_t> replicas{};
+
+  /// Empty unless they agree on the size of a cluster.
+  std::optional<std::size_t> size() const {
+    return replicas.size() == 1 && *replicas.begin() > 1 ? std::optional(*replicas.begin()) : std::nullopt;
+  }
+};
+
 struct Settings {
   Product product;
   Parameters parameters{};
@@ -138,6 +152,12 @@ struct Settings {
   std::optional<Count> admitted_servers{};
   /// Sentinel's names for the primaries that the review leaves out.
   std::vector<std::string> other_primaries{};
+  /// Their settings, if the request has asked for them.
+  std::vector<Settings> of_other_primaries{};
+  /// The defects of this version that lose confirmed writes with these settings. The model lacks them.
+  std::vector<UserText> defects{};
+  /// Empty for a database.
+  Manifests manifests{};
   /// The files are all settings of their program, so a key that they lack has its default.
   bool is_complete = false;
   /// The data centre of a cluster that has several. Its name may be empty.
@@ -165,6 +185,8 @@ struct SettingsRequest {
   FieldNames names{};
   /// Sentinel's name for the primary to review. Empty for the first one.
   std::string primary{};
+  /// Without `primary`, it also fills Settings::of_other_primaries.
+  bool reads_each_primary = false;
 };
 
 /// False for a very long or odd key, which may be a part of a password.

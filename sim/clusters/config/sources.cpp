@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/base/encoding.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/config_get.hpp"
@@ -72,7 +73,6 @@ constexpr Text kFormatNames[] = {
     {"Elixir's Config", "Config de Elixir"},
     {"RabbitMQ's settings", "ajustes de RabbitMQ"}};
 
-/// An include can name any path. Devices and pipes count as missing, and the files of /proc as empty.
 /// Blanks all but the content of <hocon>, so that its lines keep their numbers.
 void keep_hocon_element(SourceFile& file) {
   std::string& text = file.text;
@@ -182,8 +182,7 @@ class SourceLoader {
     for (const std::string& path : request_.paths) {
       const SourceFile file = load_named(path);
       if (auto lines = config_get_as_lines(file)) {
-        sources_.databases.push_back(
-            {.family = Family::redis, .source = std::move(*lines), .is_printed = true});
+        sources_.databases.push_back({.family = Family::redis, .source = std::move(*lines)});
         sources_.files.push_back({file.path, say(kOfConfigGet)});
         continue;
       }
@@ -304,6 +303,7 @@ class SourceLoader {
     UserText names;
     for (const YamlValue& value : read_yaml(file)) {
       if (!value.is_copy) refuse_unread(value, file.path);
+      note_workload(value);
       if (value.path.starts_with(".spring.")) spring_file_ = file.path;
       if (const UserText name = add_value(value, file);
           !name.empty() && !std::ranges::contains(found, value.key)) {
@@ -314,6 +314,17 @@ class SourceLoader {
     if (!names.empty()) return names;
     return say(
         kFormatNames[static_cast<std::size_t>(spring_file_ == file.path ? Format::spring : Format::yaml)]);
+  }
+
+  void note_workload(const YamlValue& value) {
+    Manifests& manifests = sources_.manifests;
+    std::string_view path = value.path;
+    // `kubectl get -o yaml` prints a list.
+    if (path.starts_with(".items.")) path.remove_prefix(std::string_view(".items").size());
+    if (path == ".kind" && (value.text == "Deployment" || value.text == "StatefulSet"))
+      manifests.kinds.insert(value.text);
+    if (path == ".spec.replicas")
+      manifests.replicas.insert(parse_number<std::size_t>(value.text).value_or(0));
   }
 
   /// Returns the name of its format, or an empty text if it has no settings.

@@ -22,6 +22,7 @@ struct Sources {
   /// The files without any settings, and the first of them that is about a database.
   std::vector<std::string> unused;
   std::optional<DatabaseFile> wrapper;
+  Manifests manifests;
 };
 
 /// Throws BadInput, also for settings of a system that netsplit does not read.

@@ -47,7 +47,9 @@ Request read_request(Job job, const advice::TypedFields& typed, const config::Fi
 
 bool lacks_size(const Input& input, const Request& request) {
   // Settings that netsplit does not model are refused for any size.
-  const bool is_settled = input.settings && (input.settings->servers || input.settings->unsupported);
+  const auto& settings = input.settings;
+  const bool is_settled =
+      settings && (settings->servers || settings->manifests.size() || settings->unsupported);
   return input.job != Job::replay && !is_settled && !request.cluster.nodes && request.cluster.members.empty();
 }
 

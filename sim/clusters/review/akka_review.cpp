@@ -106,7 +106,7 @@ class AkkaReviewer {
     conclude(search.advice());
     ShortHunt hunter(campaign_, registry_, options_, review_);
     // A hunt cannot reject the defaults, so it would change neither the exit code nor the fix.
-    const bool is_settled = own == defaults_ || (!review_.is_safe() && review_.fix == defaults_);
+    const bool is_settled = own == defaults_ || (review_.has_unsafe_fault() && review_.fix == defaults_);
     if (own.has_resolver() && review_.finding != Finding::two_clusters &&
         (!is_settled || options_.is_exhaustive))
       hunt_own(hunter, search);
@@ -159,8 +159,7 @@ class AkkaReviewer {
     if (!own.candidate.warning.empty()) note(Finding::warned);
     if (review_.settings.parameters.strategy == "none") note(Finding::no_resolver);
     if (own.single_point) note(Finding::single_point);
-    review_.fails_strictly = review_.finding == Finding::no_resolver ||
-                             advice::has_restart_risk(advice, advice::kOwnRow) || !own.missed.empty();
+    review_.has_other_flaw = advice::has_restart_risk(advice, advice::kOwnRow) || !own.missed.empty();
     review_.fix.reset();
     if (advice.focus != advice::kOwnRow)
       review_.fix = advice::parameters_of(advice.rows[advice.focus].candidate.settings);

@@ -93,8 +93,8 @@ Review concluded(Review review, const std::shared_ptr<Examination>& examination,
   review.runs = advice.search_runs;
   const bool is_corrected = advice.study.correction.has_value();
   review.finding = is_corrected ? Finding::warned : database_finding(advice.rows[advice::kOwnRow]);
-  review.fails_strictly =
-      advice.rows[advice::kOwnRow].single_point || !advice.rows[advice::kOwnRow].missed.empty();
+  if (!review.settings.defects.empty()) review.finding = std::min(review.finding, Finding::lost_writes);
+  review.has_other_flaw = !advice.rows[advice::kOwnRow].missed.empty();
   if (advice.focus != advice::kOwnRow || is_corrected)
     review.fix = config::Parameters{.values = advice.rows[advice.focus].candidate.settings};
   describe_runs(*examination, review);

@@ -75,6 +75,11 @@ class ReviewedErlang final : public ReviewedSystem {
     for (const Field field :
          {Field::failover, Field::longest_cut, Field::discovery, Field::seed_nodes, Field::expendable})
       if (request.has(field)) throw request.names.error(field, say(kOnlyForAkka));
+    if (request.has_lease) throw request.names.error(Field::lease, say(kOnlyForAkka));
+    constexpr Text kNotForErlang{"this flag does not apply to Erlang", "esta opción no vale para Erlang"};
+    for (const Field field : {Field::zones, Field::zone, Field::surge, Field::lease_zone, Field::faults,
+                              Field::workload, Field::min_ready, Field::roles})
+      if (request.has(field)) throw request.names.error(field, say(kNotForErlang));
   }
 
   /// Only the number of nodes and the longest pause count.

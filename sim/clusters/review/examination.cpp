@@ -8,6 +8,7 @@
 #include "sim/clusters/advice/search/processes.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
+#include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/review/reviewed_system.hpp"
 
 namespace netsplit::review {
@@ -96,17 +97,41 @@ UserText keep_one_centre(const config::Settings& settings, advice::ClusterReques
   return say(kOwnPartitions, say(kNamedCentre, shown(zone->name), zone->members.size()));
 }
 
+/// Takes the size and the workload from the manifests, unless the user has given them. Throws BadInput.
+void add_manifests(const config::Settings& settings, advice::ClusterRequest& request) {
+  constexpr Text kTwoWorkloads{"the files have both a Deployment and a StatefulSet",
+                               "los archivos tienen un Deployment y un StatefulSet"},
+      kTwoWorkloadsHint{"say which one runs the members: deployment or stateful-set",
+                        "indique cuál ejecuta los miembros: deployment o stateful-set"};
+  const config::Manifests& manifests = settings.manifests;
+  if (const auto size = manifests.size(); size && !request.nodes && request.members.empty())
+    request.set(config::Field::nodes, fmt::to_string(*size));
+  // Seed nodes need the fixed addresses of a StatefulSet.
+  if (request.workload || manifests.kinds.empty() || settings.product.is_erlang() || request.seed_nodes ||
+      request.discovery == config::kSeedNodes)
+    return;
+  if (manifests.kinds.size() > 1)
+    throw request.names.error(config::Field::workload, say(kTwoWorkloads), say(kTwoWorkloadsHint));
+  request.set(config::Field::workload, *manifests.kinds.begin());
+}
+
 /// A review that has left out a deciding key gives no pass.
 Review closed(Review review, UserText scope) {
   if (!scope.empty()) review.scope = std::move(scope);
   if (review.settings.unread.empty()) return review;
-  review.fails_strictly = true;
   if (review.finding >= Finding::no_resolver && review.finding <= Finding::safe)
     review.finding = Finding::not_understood;
   return review;
 }
 
 }  // namespace
+
+bool Review::is_safe() const {
+  const auto is_avoidable = [](const Risk& risk) { return risk.remedy.has_value(); };
+  if (!settings.unread.empty() || has_other_flaw) return false;
+  return finding == Finding::safe ||
+         (finding == Finding::erlang && std::ranges::none_of(risks, is_avoidable));
+}
 
 batch::Prepared prepare_review(const config::Parameters& own, const advice::Campaign& campaign,
                                const Registry& registry) {
@@ -190,6 +215,7 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
   const ReviewedSystem& system = system_of(settings.product);
   system.check_fields(request);
   request.add_discovery(settings);
+  add_manifests(settings, request);
   const UserText scope = keep_one_centre(settings, request);
   advice::Cluster cluster = system.fit_cluster(settings, request);
   cluster.programs = programs;

@@ -41,6 +41,11 @@ constexpr Text kNoVerdict{
                    "El resto de esta respuesta no tiene en cuenta {0:esa clave|esas claves}."};
 constexpr Text kWithCorrection{"The rest of this answer describes the cluster with that value.",
                                "El resto de esta respuesta describe el clúster con ese valor."};
+constexpr Text kDefectiveVersion{
+    "Not safe: this version of Patroni can lose confirmed writes. Upgrade to 3.1.2 or later.",
+    "No es seguro: esta versión de Patroni puede perder escrituras confirmadas. Actualice a la 3.1.2 o a una posterior."},
+    kWithoutDefects{"The rest of this answer describes the cluster without these defects.",
+                    "El resto de esta respuesta describe el clúster sin esos defectos."};
 constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"};
 constexpr Text kChangeLines{"Change {}", "Cambie {}"},
     kChangeAndAdd{"Change {}, and add the other keys", "Cambie {} y añada las demás claves"},
@@ -53,9 +58,7 @@ constexpr Text kReadKeys{"netsplit read {0} {0:key|keys} from {1}.",
     kMoreIdleKeys{" {0} more {0:key has|keys have} no effect.",
                   " {0} {0:clave más no tiene|claves más no tienen} efecto."},
     kUnmodelledKeys{" netsplit does not model {}.", " netsplit no modela {}."},
-    kAndMore{"{} and {} more", "{} y {} más"},
-    kStrictFails{"With --strict, this verdict gives exit code 1. ",
-                 "Con --strict, este veredicto da el código de salida 1. "};
+    kAndMore{"{} and {} more", "{} y {} más"};
 constexpr Text kMayDiffer{
     "The files gave warnings, so your real cluster may behave differently.",
     "Los archivos han dado avisos, así que su clúster real puede comportarse de otro modo."};
@@ -223,7 +226,8 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
       std::ranges::find_if(review.risks, [](const Risk& risk) { return risk.is_hunted && risk.is_unsafe; });
   const bool has_cuts = hunted != review.risks.end();
   const std::optional<advice::Correction>& correction = examination.advice.study.correction;
-  const bool is_unsure = !review.settings.unread.empty() || review.finding == Finding::not_read || correction;
+  const bool is_unsure = !review.settings.unread.empty() || review.finding == Finding::not_read ||
+                         correction || !review.settings.defects.empty();
   advice::Page page = advice::page_of(examination.advice, examination.prepared, program, language,
                                       {fix_to_row, is_unsure, has_cuts ? hunted->title : UserText{}});
   if (has_cuts) page.watch = watch_command(*hunted, program);
@@ -296,6 +300,9 @@ advice::Page page_of(const Review& review, const std::string& program, Language 
     page.leads.push_back(format(language, kMayDiffer));
   if (settings.read.empty()) page.leads.push_back(format(language, kNothingRead));
   add_unread(settings, review.examination->advice.study.names, page);
+  if (!settings.defects.empty())
+    qualify_verdict(format(language, kDefectiveVersion), config::texts_in(settings.defects, language),
+                    format(language, kWithoutDefects), page);
   if (!review.scope.empty()) page.verdict.insert(page.verdict.begin(), {review.scope.in(language)});
   std::vector<std::string> files;
   files.reserve(settings.files.size());
@@ -303,9 +310,7 @@ advice::Page page_of(const Review& review, const std::string& program, Language 
     files.push_back(file.path.substr(file.path.rfind('/') + 1));
   page.kind = format(language, kReviewKind);
   page.title = first_two(files, language);
-  std::string read = keys_text(settings, page.title, language);
-  if (review.fails_strictly && review.is_safe()) read.insert(0, format(language, kStrictFails));
-  page.closing.insert(page.closing.begin(), read);
+  page.closing.insert(page.closing.begin(), keys_text(settings, page.title, language));
   std::vector<advice::Page::Fold> folds;
   for (auto& [heading, items] : config::key_lists(settings, language))
     folds.push_back({heading, std::move(items)});
@@ -343,9 +348,11 @@ Json review_json(const Review& review, const std::string& program, Language lang
   if (const std::string splits = advice::Wording(examined.advice, language).split_brains(advice::kOwnRow);
       !splits.empty())
     answer.push_back(format(language, kAllSplits, splits));
+  const bool lacks_verdict = review.finding > Finding::erlang ||
+                             (review.finding == Finding::erlang && !review.settings.unread.empty());
   return {{"format", 1},
-          {"safe", review.finding > Finding::safe ? Json() : Json(review.is_safe())},
-          {"passes-strict", review.is_safe() && !review.fails_strictly},
+          {"safe", lacks_verdict ? Json() : Json(review.is_safe())},
+          {"passes-strict", review.is_safe() && !review.has_advice()},
           {"finding", kReviewFindings[static_cast<std::size_t>(review.finding)]},
           {"answer", advice::as_paragraph(answer)},
           {"cluster", review.cluster.in(language)},

@@ -79,15 +79,18 @@ struct Review {
   /// The user's catalogue lacks some of the shipped faults.
   bool is_partial = false;
   std::shared_ptr<const Examination> examination{};
-  /// There is no resolver, a restart gives a split brain that the defaults avoid, the goal is missed, or a
-  /// key was not understood.
-  bool fails_strictly = false;
+  /// A restart gives a split brain that the defaults avoid, or the goal is missed.
+  bool has_other_flaw = false;
   /// The part of the cluster that the review covers, if that is not all of it. Otherwise empty.
   UserText scope{};
   /// The facts that no run shows. The page has them after its summary.
   std::vector<UserText> remarks{};
 
-  bool is_safe() const { return finding > Finding::warned; }
+  bool has_unsafe_fault() const { return finding <= Finding::warned; }
+  /// The one condition for exit code 0. Erlang is safe if no setting removes any of its risks.
+  bool is_safe() const;
+  /// --strict also fails for this.
+  bool has_advice() const { return fix || !settings.warnings.empty(); }
 };
 
 /// Calls the task for each number below the count, on several threads, and waits for them.

@@ -140,7 +140,8 @@ std::vector<UserText> Patroni::advise(const Config& config, const Surroundings&)
           "{}. Mientras tanto, Patroni y esta ejecución usan ttl = {}, loop_wait = {} y retry_timeout = {}"};
   const Duration least = config.loop_wait + 2 * config.retry_timeout;
   if (config.ttl >= std::max(least, kLeastTtl) && config.retry_timeout >= kLeastRetry) return {};
-  const UserText flaw = config.ttl < least ? say(kShortTtl, duration_text(least)) : say(kBelowLeast);
+  const bool is_short = config.ttl < least && (least >= kLeastTtl || !config.adjusts_timers);
+  const UserText flaw = is_short ? say(kShortTtl, duration_text(least)) : say(kBelowLeast);
   if (!config.adjusts_timers) return {flaw};
   const Config::Timers used = config.timers();
   return {say(kAdjusted, flaw, duration_text(used.ttl), duration_text(used.loop_wait),
