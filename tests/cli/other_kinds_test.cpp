@@ -1,4 +1,4 @@
-// An output does not replace a file of another kind, and replaces one of its own kind as before.
+// An output replaces only netsplit's own output of that kind, an empty file or a device.
 
 #include <filesystem>
 #include <string>
@@ -34,7 +34,7 @@ TEST_CASE("no flag that writes a file replaces one of another kind") {
        {"run small.json --svg", "run small.json --trace", "run small.json --pcapng",
         "run small.json --chrome-trace", "run small.json --shiviz", "run small.json --history",
         "run small.json --graphml", "run small.json --dot", "check small.json --junit",
-        "hunt small.json --break 1 -o", "batch small.json --force -o", "verify --write --seeds 1 --golden",
+        "hunt small.json --break 1 -o", "batch small.json -o", "verify --write --seeds 1 --golden",
         "batch merge small.sqlite -o", "validate --markdown"})
     for (const auto& [name, text] : {std::pair<std::string, std::string>{"README.md", notes},
                                      {"notes.txt", notes},
@@ -58,10 +58,8 @@ TEST_CASE("no flag that writes a file replaces one of another kind") {
   CHECK(text_of(folder / "rep/plan.json") == package);
 
   const Ended said = call({"run", "small.json", "--svg", "README.md"}, {.from = folder.path()});
-  CHECK(has(
-      said.err,
-      "--svg README.md: this file exists and seems to be Markdown. Choose another name, such as README.svg, or "
-      "delete the file first"));
+  CHECK(has(unwrapped(said.err), "--svg README.md: this file exists, and is not an earlier output"));
+  CHECK(has(unwrapped(said.err), "add --force"));
 }
 
 TEST_CASE("a link, a folder of --out and the topology's file lead to no loss either") {
@@ -79,7 +77,7 @@ TEST_CASE("a link, a folder of --out and the topology's file lead to no loss eit
   std::filesystem::create_symlink("notes.md", folder / "link.svg");
   keeps("run small.json --svg link.svg", "notes.md", notes);
   CHECK(has(keeps("compare small.json --seeds 1..2 --out course", "course/table.csv", notes),
-            "has a table.csv"));
+            "table.csv"));
   folder.file("pair.json", R"({"length": "1s", "nodes": {"n": {"names": "a..b", "stack": ["heartbeat"]}},
                                "network": {"topology": {"graphml": "pair.graphml"}}})");
   CHECK(has(
@@ -89,32 +87,47 @@ TEST_CASE("a link, a folder of --out and the topology's file lead to no loss eit
       "this is the input file"));
 }
 
-TEST_CASE("a file of the same kind, one that netsplit wrote, an empty one and a pipe are written") {
+TEST_CASE("an output replaces an earlier one of its kind, an empty file and a device") {
   const Folder folder;
   folder.file("small.json", small_scenario());
-  const auto writes = [&](const std::string& flag, const std::string& name) {
-    const Ended ended = call({"run", "small.json", "-q", flag, name}, {.from = folder.path()});
-    INFO(flag << " " << name << "\n" << ended.err);
-    CHECK(ended.code == 0);
+  const auto code_of = [&](const std::string& command) {
+    return call(words_in(command), {.from = folder.path()}).code;
   };
-  // Each of them twice, under a name that does not say what it is, and over another kind.
-  for (const char* flag :
-       {"--trace", "--svg", "--pcapng", "--chrome-trace", "--shiviz", "--history", "--graphml", "--dot"})
-    for (const char* name : {"out.txt", "out", "out.json"}) {
-      writes(flag, name);
-      writes(flag, name);
-    }
-  folder.file("drawn.svg", "<?xml version=\"1.0\"?>\n<!-- by another program -->\n<svg/>");
-  folder.file("drawn", "<?xml version=\"1.0\"?>\n<svg/>");
-  folder.file("old.jsonl", "half a line");
-  folder.file("empty.md", "");
-  for (const char* name : {"drawn.svg", "drawn", "empty.md", "/dev/null"}) writes("--svg", name);
-  writes("--trace", "old.jsonl");
-  CHECK(begins(text_of(folder / "old.jsonl"), "{\"t\":"));
-  folder.file("found.json", replaced(small_scenario(), "small", "other"));
-  CHECK(call({"hunt", "small.json", "--break", "1", "--set", "timeout=9s", "--runs", "5", "-o", "found.json"},
-             {.from = folder.path()})
-            .code != 2);
+  std::string before;
+  for (const std::string flag :
+       {"--trace", "--svg", "--pcapng", "--chrome-trace", "--shiviz", "--graphml", "--dot"}) {
+    INFO(flag);
+    const std::string command = "run small.json -q " + flag + " ", name = "out" + flag;
+    CHECK(code_of(command + name) == 0);
+    CHECK(code_of(command + name) == 0);
+    if (!before.empty()) CHECK(code_of(command + before) == 2);
+    folder.file("empty.md", "");
+    CHECK(code_of(command + "empty.md") == 0);
+    CHECK(code_of(command + "/dev/null") == 0);
+    before = name;
+  }
+}
+
+TEST_CASE("only --force replaces a user's file of the same format") {
+  const Folder folder;
+  folder.file("small.json", small_scenario());
+  struct Case {
+    std::string command, name, text;
+  };
+  for (const auto& [command, name, text] : std::vector<Case>{
+           {"run small.json --svg drawn.svg", "drawn.svg", "<svg xmlns=\"http://www.w3.org/2000/svg\"/>"},
+           {"run small.json --trace app.jsonl", "app.jsonl", "{\"t\":1,\"level\":\"info\"}\n"},
+           {"run small.json --graphml net.graphml", "net.graphml", "<?xml version=\"1.0\"?>\n<graphml/>"},
+           {"page small.json", "small.html", "<!DOCTYPE html>\n<p>My notes</p>"},
+           {"hunt small.json --break 1 --runs 50 -o mine.json", "mine.json", small_scenario()}}) {
+    INFO(command);
+    folder.file(name, text);
+    CHECK(call(words_in(command), {.from = folder.path()}).code == 2);
+    CHECK(text_of(folder / name) == text);
+    CHECK(call(words_in(command + " --force"), {.from = folder.path()}).code < 2);
+    CHECK(text_of(folder / name) != text);
+    CHECK(call(words_in(command), {.from = folder.path()}).code < 2);
+  }
 }
 
 }  // namespace other_kinds_test
