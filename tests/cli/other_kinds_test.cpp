@@ -76,8 +76,7 @@ TEST_CASE("a link, a folder of --out and the topology's file lead to no loss eit
   };
   std::filesystem::create_symlink("notes.md", folder / "link.svg");
   keeps("run small.json --svg link.svg", "notes.md", notes);
-  CHECK(has(keeps("compare small.json --seeds 1..2 --out course", "course/table.csv", notes),
-            "table.csv"));
+  CHECK(has(keeps("compare small.json --seeds 1..2 --out course", "course/table.csv", notes), "table.csv"));
   folder.file("pair.json", R"({"length": "1s", "nodes": {"n": {"names": "a..b", "stack": ["heartbeat"]}},
                                "network": {"topology": {"graphml": "pair.graphml"}}})");
   CHECK(has(
