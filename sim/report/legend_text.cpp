@@ -23,7 +23,7 @@ constexpr Text kLegend{R"(The picture: every column covers the same time
 Numbers: a request counts at the time when it was sent
   bars         from 0 to the value on the right, or to 100 % (ASCII: 0 to 7)
   not ok       requests that failed or timed out
-  median, p99  half, or 99 %, of the ok requests took at most this time
+  median, p99  half, or 99 %, of the requests took at most this time; !: no answer
   busiest      the node or link whose capacity was most in use
   saturated    at least 90 % in use, or it refused work. A worker that waits
                for another node is in use too
@@ -66,7 +66,7 @@ Cifras: cada petición cuenta en el momento en que se envió
   barras        de 0 al valor de la derecha, o al 100 % (en ASCII, de 0 a 7)
   env./s, bien/s  peticiones enviadas por segundo, y las que tuvieron éxito
   fallan        peticiones con error o sin respuesta a tiempo
-  mediana, p99  tiempo que no supera la mitad, o el 99 %, de las que van bien
+  mediana, p99  tiempo que no supera la mitad, o el 99 %; !: sin respuesta
   más uso       el nodo o enlace con mayor parte de su capacidad ocupada
   saturación    uso del 90 % o más, o trabajo rechazado. Un trabajador que
                 espera a otro nodo también está en uso

@@ -25,8 +25,7 @@ constexpr Text kChartAllOk{"{0} {0:request was|requests were} ok, none failed",
 constexpr Text kChartOpen{"still open", "sin terminar"};
 constexpr Text kChartDrops{"full queues dropped {0} {0:packet|packets}",
                            "{0} {0:paquete descartado|paquetes descartados} por colas llenas"};
-constexpr Text kChartTimes{"Response time of ok requests (log scale)",
-                           "Tiempo de respuesta de las peticiones con éxito (escala log.)"};
+constexpr Text kChartTimes{"Response time (log scale)", "Tiempo de respuesta (escala log.)"};
 constexpr Text kChartRates{"Requests a second", "Peticiones por segundo"};
 constexpr Text kChartSampled{"Sampled every {}", "Muestras cada {}"};
 constexpr Text kChartTraffic{"Traffic of {}", "Tráfico de {}"};
@@ -43,6 +42,9 @@ constexpr Text kChartRun{"Seed {}, fingerprint {}.", "Semilla {}, huella {}."};
 
 /// Positions in kChartColours. The colours of further curves follow `curve`.
 enum class Pen : std::uint8_t { paper, text, dim, grid, band, fault, grey, blue, red, curve };
+
+/// A time of this value is drawn at the upper edge.
+constexpr auto kUnansweredValue = static_cast<double>(kNoAnswer.count());
 
 struct PlotLine {
   UserText name;
@@ -72,7 +74,7 @@ PlotLine request_line(const Numbers& numbers, const Text& name, Pen pen, Read re
 PlotPanel times_panel(const Numbers& numbers) {
   const auto line = [&](const Text& name, Pen pen, Duration Requests::* time) {
     return request_line(numbers, name, pen, [&](const Requests& r) {
-      return r.ok == 0 ? -1 : static_cast<double>((r.*time).count());
+      return r.open() == r.sent ? -1 : static_cast<double>((r.*time).count());
     });
   };
   PlotPanel panel{
@@ -178,6 +180,7 @@ struct PlotAxis {
   double top = 0, bottom = 0;
 
   double y(double value) const {
+    if (is_log && value >= kUnansweredValue) return top;
     const double share =
         is_log ? math::log(std::max(value, low) / low) / math::log(high / low) : value / high;
     return bottom - share * (bottom - top);
@@ -199,6 +202,7 @@ PlotAxis axis_of(const PlotPanel& panel) {
   double least = 0, most = 0;
   for (const PlotLine& line : panel.lines)
     for (const double value : line.values) {
+      if (value >= kUnansweredValue) continue;
       most = std::max(most, value);
       if (value > 0 && (least == 0 || value < least)) least = value;
     }
@@ -367,7 +371,14 @@ class Plot {
 
   void draw_panel(const PlotPanel& panel, const PlotAxis& axis) {
     bands(axis);
+    const bool has_edge = std::ranges::any_of(panel.lines, [](const PlotLine& line) {
+      return std::ranges::contains(line.values, kUnansweredValue);
+    });
+    if (has_edge)
+      text(duration_text(kNoAnswer, language_),
+           {.x = kLeft - 4, .y = axis.top + 4, .pen = Pen::red, .size = 11, .anchor = "end"});
     for (const double tick : axis.ticks) {
+      if (has_edge && axis.y(tick) < axis.top + 13) continue;
       body_ += svg::line({kLeft, axis.y(tick)}, {right_, axis.y(tick)}, {.stroke = colour(Pen::grid)});
       text(tick_text(panel, tick), {.x = kLeft - 8, .y = axis.y(tick) + 4, .anchor = "end"});
     }

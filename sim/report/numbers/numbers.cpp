@@ -5,6 +5,7 @@
 #include <utility>
 #include <variant>
 
+#include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
@@ -171,6 +172,9 @@ class Collector {
     }
     for (std::size_t i = 0; i < bins.size(); ++i) {
       bins[i].ok = static_cast<std::int64_t>(times[i].size());
+      bins[i].ok_median = nearest_rank(times[i], 50);
+      bins[i].ok_p99 = nearest_rank(times[i], 99);
+      times[i].insert(times[i].end(), static_cast<std::size_t>(bins[i].not_ok), kNoAnswer.count());
       bins[i].median = nearest_rank(times[i], 50);
       bins[i].p99 = nearest_rank(times[i], 99);
     }

@@ -24,8 +24,10 @@ namespace netsplit::numbers {
 struct Requests {
   Duration length{0};
   std::int64_t sent = 0, ok = 0, not_ok = 0;
-  /// Response times of the ok requests, by nearest rank. 0 if there are none.
+  /// Response times by nearest rank. A request that is not ok ranks as kNoAnswer. 0 if none has ended.
   Duration median{0}, p99{0};
+  /// The same of the ok requests alone.
+  Duration ok_median{0}, ok_p99{0};
 
   std::int64_t open() const { return sent - ok - not_ok; }
 };

@@ -1,4 +1,5 @@
 #include "sim/report/numbers/numbers_json.hpp"
+#include "sim/base/display.hpp"
 
 #include <array>
 #include <cmath>
@@ -11,12 +12,15 @@ Json rounded_json(double value) { return Json::fraction(std::round(value * 1e6) 
 Json words_json(const UserText& text) { return {{"en", text.en}, {"es", text.es}}; }
 
 Json requests_json(const Requests& r) {
+  const auto time = [&](Duration d) { return r.ok == 0 || d == kNoAnswer ? Json() : Json(d.count()); };
   return {{"sent", r.sent},
           {"ok", r.ok},
           {"not-ok", r.not_ok},
           {"open", r.open()},
-          {"median", r.ok == 0 ? Json() : Json(r.median.count())},
-          {"p99", r.ok == 0 ? Json() : Json(r.p99.count())}};
+          {"median", time(r.median)},
+          {"p99", time(r.p99)},
+          {"ok-median", time(r.ok_median)},
+          {"ok-p99", time(r.ok_p99)}};
 }
 
 Json use_json(const Use& use, Duration length, bool is_link) {

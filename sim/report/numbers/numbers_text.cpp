@@ -95,6 +95,10 @@ std::string bars_of(const std::vector<double>& values, double top, bool ascii) {
   constexpr std::array kBars{"▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"};
   std::string bars;
   for (const double value : values) {
+    if (value >= static_cast<double>(kNoAnswer.count())) {
+      bars += "!";
+      continue;
+    }
     const auto level =
         static_cast<std::size_t>(value <= 0 ? 0 : std::clamp(std::lround(7 * value / top), 1L, 7L));
     bars += value < 0 ? " " : ascii ? fmt::to_string(level) : kBars[level];
@@ -153,7 +157,9 @@ class Block {
   std::string in(const Text& sentence, const A&... arguments) const {
     return netsplit::format(language_, sentence, arguments...);
   }
-  std::string time(Duration d) const { return duration_text(to_three_digits(d), language_); }
+  std::string time(Duration d) const {
+    return duration_text(d == kNoAnswer ? d : to_three_digits(d), language_);
+  }
   std::string start(std::size_t period) const {
     const Duration from = numbers_.periods[period].from - kStart;
     return from == Duration{0} ? "0 s" : duration_text(from, language_);
@@ -180,7 +186,7 @@ class Block {
     const Requests& r = numbers_.periods[period].requests;
     if (numbers_.total.sent > 0)
       return {amount(per_second(r.sent, r.length)), amount(per_second(r.ok, r.length)), count_text(r.not_ok),
-              r.ok == 0 ? "-" : time(r.median), r.ok == 0 ? "-" : time(r.p99)};
+              r.open() == r.sent ? "-" : time(r.median), r.open() == r.sent ? "-" : time(r.p99)};
     const UsedResource* const used = numbers_.busiest(period);
     if (used == nullptr) return {"-", "-", "-"};
     const Use& use = used->periods[period];
@@ -299,14 +305,16 @@ std::vector<BarRow> bar_rows(const Numbers& numbers, Language language, bool asc
   Duration longest{0};
   for (const Requests& column : numbers.columns) {
     rates.push_back(column.sent == 0 ? -1 : per_second(column.ok, column.length));
-    times.push_back(column.ok == 0 ? -1 : static_cast<double>(column.p99.count()));
-    longest = std::max(longest, column.p99);
+    times.push_back(column.open() == column.sent ? -1 : static_cast<double>(column.p99.count()));
+    if (column.p99 != kNoAnswer) longest = std::max(longest, column.p99);
   }
   const double most = *std::max_element(rates.begin(), rates.end());
   return {{std::string(kBarsOk.in(language)), bars_of(rates, most, ascii),
            netsplit::format(language, kBarsUpTo, number_text(most, 3, language))},
           {"p99", bars_of(times, static_cast<double>(longest.count()), ascii),
-           netsplit::format(language, kBarsUpTo, duration_text(to_three_digits(longest)))}};
+           longest == Duration{0} && std::ranges::contains(numbers.columns, kNoAnswer, &Requests::p99)
+               ? duration_text(kNoAnswer, language)
+               : netsplit::format(language, kBarsUpTo, duration_text(to_three_digits(longest)))}};
 }
 
 void write_numbers(TextPage& page, const Numbers& numbers, Language language) {
