@@ -77,6 +77,8 @@ constexpr Text kFewSeeds{
     "A row with better values failed in some runs, which may be chance. Use more seeds.",
     "Una fila con mejores valores falló en algunas ejecuciones, quizá por azar. Use más semillas."};
 constexpr Text kUnmet{"Even the best row fails {}.", "Incluso la mejor fila incumple {}."};
+constexpr Text kUntestedBest{"Even the best row does not test or meet {}.",
+                             "Incluso la mejor fila no prueba o no cumple {}."};
 constexpr Text kNoneMeets{" No row meets all expectations.", " Ninguna fila cumple todas las expectativas."};
 constexpr Text kNoDirection{"The rows differ in “{}”, but that column does not count for the ranking.",
                             "Las filas difieren en «{}», pero esa columna no cuenta para la clasificación."};
@@ -292,7 +294,9 @@ class Recommending : AnswerParts {
                                : kHarmOrBadEnd));
       case Result::chance: return words(kOnlyChance);
       case Result::few_seeds: return words(kFewSeeds);
-      case Result::unmet: return words(kUnmet, worst_unmet(s.leaders.front()));
+      case Result::unmet:
+        return words(first_.rows[s.leaders.front()].caution.untested ? kUntestedBest : kUnmet,
+                     worst_unmet(s.leaders.front()));
       case Result::equal:
       case Result::trade_off:
       case Result::recommended: break;

@@ -147,6 +147,11 @@ class UntestedPasses {
   bool is_meant(Mistake mistake) const { return scenario_.on_purpose.contains(mistake); }
   const SeparateSystems& systems() { return systems_ ? *systems_ : systems_.emplace(blueprint_); }
 
+  ResolvedStep step_of(FaultId fault) const {
+    return fault.index() < blueprint_.steps.size() ? resolved_at(fault, 0, blueprint_)
+                                                   : simulation_.resolved(fault);
+  }
+
   std::optional<Untested> of_invariant(std::size_t e) const {
     const ExpectationSpec& spec = scenario_.expectations[e];
     if (spec.instance == kNoLayer || is_meant(Mistake::idle_invariant)) return {};
@@ -174,7 +179,8 @@ class UntestedPasses {
     if (is_late && late_->fault == kNoFault) return Untested{e, Mistake::unformed_cluster};
     // Storms and the repeated runs of an explanation choose their faults themselves.
     if (expectation.whatever_faults_did) return {};
-    if (is_late) return Untested{e, Mistake::early_fault, late_->fault};
+    if (is_late && systems().is_read(systems().struck_by(step_of(late_->fault)), watch))
+      return Untested{e, Mistake::early_fault, late_->fault};
     if (!idle_link_rules(simulation_).empty()) return Untested{e, Mistake::idle_link_rule};
     if (std::ranges::any_of(kConfiguredDrops,
                             [&](Drop drop) { return has_undeliverable(simulation_, drop); }))
@@ -190,11 +196,8 @@ class UntestedPasses {
       if (receipt.begun != 1 || receipt.last_end != kForever ||
           !needs_timeout(simulation_.step_of(receipt.fault).verb))
         continue;
-      const ResolvedStep step = receipt.fault.index() < blueprint_.steps.size()
-                                    ? resolved_at(receipt.fault, 0, blueprint_)
-                                    : simulation_.resolved(receipt.fault);
       const SeparateSystems::Set reacting =
-          still_reacting(systems(), step, receipt.first_begin, blueprint_.end());
+          still_reacting(systems(), step_of(receipt.fault), receipt.first_begin, blueprint_.end());
       if (!reacting.empty() && systems().is_read(reacting, watch))
         return Untested{e, Mistake::short_run, receipt.fault};
     }

@@ -156,12 +156,20 @@ class Hunt {
 
   /// Searches seed by seed; a few are enough for a scenario that draws nothing.
   void search() {
-    const std::uint64_t look = varies() ? order_.runs : std::min(order_.runs, kRunsAtFirst);
+    std::uint64_t look = varies() ? order_.runs : std::min(order_.runs, kRunsAtFirst);
     search_numbers(1, look);
     searched_in_ = bar_.seconds();
     one_run_ =
         !varies() && look > 1 && search_.tally.all_alike && search_.tally.fingerprint && !search_.found;
     if (search_.found || search_.interrupted || one_run_ || look == order_.runs) return;
+    // Other seeds do not repair a scenario with a mistake.
+    constexpr std::uint64_t kMostUntested = 200;
+    if (search_.tally.not_reached == look && kMostUntested < order_.runs) {
+      search_numbers(look + 1, kMostUntested);
+      searched_in_ = bar_.seconds();
+      if (search_.found || search_.interrupted || search_.tally.not_reached == kMostUntested) return;
+      look = kMostUntested;
+    }
     search_numbers(look + 1, order_.runs);
     searched_in_ = bar_.seconds();
   }
