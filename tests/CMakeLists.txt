@@ -132,6 +132,7 @@ set(answers FOLDER explain BUILDS netsplit COMMAND Python3::Interpreter -B "${te
 declare_test(explain.answers.all sweeps ${answers} 3)
 declare_test(scenario.encodings slow FOLDER scenario BUILDS netsplit COMMAND Python3::Interpreter "${tests}/scenario/encodings_test.py" ${program})
 declare_test(report.endings quick FOLDER report BUILDS netsplit COMMAND Python3::Interpreter "${tests}/report/endings_test.py" ${program})
+declare_test(check.systems quick FOLDER check BUILDS netsplit COMMAND Python3::Interpreter -B "${tests}/check/systems_test.py" ${program})
 declare_test(batch.invariance slow FOLDER batch BUILDS netsplit COMMAND Python3::Interpreter "${tests}/batch/invariance_test.py" ${program})
 set(search FOLDER clusters BUILDS netsplit COMMAND Python3::Interpreter "${tests}/clusters/advice/search_test.py" ${program})
 declare_test(advice.shortcuts slow ${search} Shortcuts)
