@@ -158,6 +158,7 @@ Settings settings_in(Sources sources, const SettingsRequest& request) {
                                                                      .names = request.names})
                                   : akka_settings(sources.hocon, request, sources.options);
   settings.files = std::move(sources.files);
+  if (is_erlang) sources.manifests.kinds.clear();
   if (!is_database) settings.manifests = std::move(sources.manifests);
   settings.warnings.add(sources.warnings);
   for (const KeyNote& note : sources.unread)

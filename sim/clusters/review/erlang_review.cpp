@@ -45,6 +45,9 @@ Review erlang_concluded(Review review, const std::shared_ptr<Examination>& exami
   review.runs = advice.search_runs;
   describe_runs(*examination, review);
   review.finding = settings.product.family == config::Family::rabbitmq ? Finding::rabbitmq : Finding::erlang;
+  review.only_lists_risks = review.finding == Finding::erlang;
+  review.has_other_flaw =
+      std::ranges::any_of(review.risks, [](const Risk& risk) { return risk.remedy.has_value(); });
   const config::Parameters& own = settings.parameters;
   review.remarks.push_back(say(
       own == config::with_value(own, config::kPreventOverlap, "false") ? kOverlapsStay : kOverlapsPrevented));

@@ -107,7 +107,7 @@ void add_manifests(const config::Settings& settings, advice::ClusterRequest& req
   if (const auto size = manifests.size(); size && !request.nodes && request.members.empty())
     request.set(config::Field::nodes, fmt::to_string(*size));
   // Seed nodes need the fixed addresses of a StatefulSet.
-  if (request.workload || manifests.kinds.empty() || settings.product.is_erlang() || request.seed_nodes ||
+  if (request.workload || manifests.kinds.empty() || request.seed_nodes ||
       request.discovery == config::kSeedNodes)
     return;
   if (manifests.kinds.size() > 1)
@@ -125,13 +125,6 @@ Review closed(Review review, UserText scope) {
 }
 
 }  // namespace
-
-bool Review::is_safe() const {
-  const auto is_avoidable = [](const Risk& risk) { return risk.remedy.has_value(); };
-  if (!settings.unread.empty() || has_other_flaw) return false;
-  return finding == Finding::safe ||
-         (finding == Finding::erlang && std::ranges::none_of(risks, is_avoidable));
-}
 
 batch::Prepared prepare_review(const config::Parameters& own, const advice::Campaign& campaign,
                                const Registry& registry) {

@@ -348,10 +348,8 @@ Json review_json(const Review& review, const std::string& program, Language lang
   if (const std::string splits = advice::Wording(examined.advice, language).split_brains(advice::kOwnRow);
       !splits.empty())
     answer.push_back(format(language, kAllSplits, splits));
-  const bool lacks_verdict = review.finding > Finding::erlang ||
-                             (review.finding == Finding::erlang && !review.settings.unread.empty());
   return {{"format", 1},
-          {"safe", lacks_verdict ? Json() : Json(review.is_safe())},
+          {"safe", review.lacks_verdict() ? Json() : Json(review.is_safe())},
           {"passes-strict", review.is_safe() && !review.has_advice()},
           {"finding", kReviewFindings[static_cast<std::size_t>(review.finding)]},
           {"answer", advice::as_paragraph(answer)},

@@ -79,16 +79,24 @@ struct Review {
   /// The user's catalogue lacks some of the shipped faults.
   bool is_partial = false;
   std::shared_ptr<const Examination> examination{};
-  /// A restart gives a split brain that the defaults avoid, or the goal is missed.
+  /// A restart gives a split brain that the defaults avoid, the goal is missed, or a listed risk has a
+  /// remedy.
   bool has_other_flaw = false;
+  /// The system has no safety test, so `has_other_flaw` alone decides.
+  bool only_lists_risks = false;
   /// The part of the cluster that the review covers, if that is not all of it. Otherwise empty.
   UserText scope{};
   /// The facts that no run shows. The page has them after its summary.
   std::vector<UserText> remarks{};
 
   bool has_unsafe_fault() const { return finding <= Finding::warned; }
-  /// The one condition for exit code 0. Erlang is safe if no setting removes any of its risks.
-  bool is_safe() const;
+  bool lacks_verdict() const {
+    return finding > Finding::safe && !(only_lists_risks && settings.unread.empty());
+  }
+  /// The one condition for exit code 0.
+  bool is_safe() const {
+    return (finding == Finding::safe || only_lists_risks) && settings.unread.empty() && !has_other_flaw;
+  }
   /// --strict also fails for this.
   bool has_advice() const { return fix || !settings.warnings.empty(); }
 };
