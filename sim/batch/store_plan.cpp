@@ -188,7 +188,12 @@ void add_declarations(const Registry& registry, int format, Prepared& prepared) 
                      prepared.plan.limits, ignored, prepared.plan.seeds.first);
     if (!blueprint) continue;
     for (MeasureSource& source : measure_sources(*blueprint, prepared.plan.measures)) {
-      const auto known = prepared.measure_by_name.find(source.entry.name);
+      auto known = prepared.measure_by_name.find(source.entry.name);
+      if (known == prepared.measure_by_name.end()) {
+        // See rename_former_percentiles().
+        known = prepared.measure_by_name.find(name_of_answers(source.entry.name));
+        if (!source.entry.spanish.empty()) source.entry.spanish += " (con éxito)";
+      }
       if (known == prepared.measure_by_name.end()) continue;
       MeasureEntry& entry = prepared.measures[known->second];
       if (source.entry.meaning.main) entry.meaning.main = source.entry.meaning.main;

@@ -103,9 +103,8 @@ void rename_former_percentiles(Prepared& prepared) {
   if (!version.starts_with("0.") || version.size() < 4 || version[3] != '.' || version[2] >= '6') return;
   for (std::uint32_t m = 0; m < prepared.measures.size(); ++m) {
     MeasureEntry& entry = prepared.measures[m];
-    const bool is_of_clients =
-        entry.meaning.kind == MeasureKind::latency ||
-        (entry.name.ends_with(".response)") && !entry.help.en.starts_with("time from the arrival"));
+    const bool is_of_clients = entry.meaning.kind == MeasureKind::latency ||
+                               (entry.name.ends_with(".response)") && !entry.name.contains("(service."));
     if (!is_of_clients || entry.name.starts_with("mean(")) continue;
     prepared.measure_by_name.erase(entry.name);
     entry.name = name_of_answers(entry.name);

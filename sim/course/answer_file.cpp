@@ -114,8 +114,13 @@ std::string answer_row(const std::string& who, const std::string& scenario, cons
 /// The oldest tables have no ids.
 bool is_same_question(const SavedAnswer& a, const SavedAnswer& b) {
   const bool has_ids = !a.given.question_id.empty() && !b.given.question_id.empty();
+  // A table has the question in one language.
+  const auto has_text_in = [&](Language language) {
+    return a.given.question.in(language) == b.given.question.in(language);
+  };
   return a.scenario == b.scenario && a.given.run == b.given.run &&
-         (has_ids ? a.given.question_id == b.given.question_id : a.given.question.en == b.given.question.en);
+         (has_ids ? a.given.question_id == b.given.question_id
+                  : has_text_in(Language::english) || has_text_in(Language::spanish));
 }
 
 std::string answer_rows(const std::string& who, const Quiz& quiz, const Answers& answers, Language language) {
