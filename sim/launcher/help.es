@@ -96,7 +96,7 @@ Escribir archivos
   --plot ARCHIVO          dibuja en SVG los tiempos de respuesta, el
                           rendimiento, las colas y la utilización
 
-Las 35 opciones: ./netsplit run --help --all
+Las 36 opciones: ./netsplit run --help --all
 
 Ejemplos
   ./netsplit run two-halves                            una partición de la red
@@ -139,6 +139,7 @@ Cambiar el informe
   --legend                explica los signos del informe
   -q, --quiet             imprime una línea: si el resultado fue el previsto
   --strict                termina con 1 si hay avisos o fallos sin efecto
+  --force                 permite sustituir un archivo que no escribió netsplit
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII
@@ -197,6 +198,7 @@ Opciones
   --strict                también falla si hay avisos o fallos sin efecto
   --answers               muestra las preguntas de los marcadores con sus
                           respuestas, para docentes
+  --force                 permite sustituir un archivo que no escribió netsplit
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII
@@ -249,6 +251,7 @@ Otras opciones
                           eventos y más remedios
   --diagram ARCHIVO       dibuja en SVG un diagrama de secuencia con los pasos
                           que llevan al resultado
+  --force                 permite sustituir un archivo que no escribió netsplit
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII
@@ -320,6 +323,7 @@ Opciones
   --write                 con --golden: escribe una tabla nueva con todos los
                           escenarios de scenarios/. Por defecto, 3 semillas de
                           cada uno
+  --force                 permite sustituir un archivo que no escribió netsplit
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII
@@ -404,7 +408,8 @@ Elegir las ejecuciones
 Guardar los resultados
   -o, --output ARCHIVO    escribe los resultados en este archivo SQLite. Si
                           existe, el lote continúa
-  --force                 reemplaza el archivo de resultados
+  --force                 empieza de nuevo el archivo de resultados y sustituye
+                          archivos que no escribió netsplit
 
 Otras opciones
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
@@ -459,7 +464,8 @@ Elegir las ejecuciones
 Guardar los resultados
   -o, --output ARCHIVO    escribe los resultados en este archivo SQLite. Si
                           existe, el lote continúa
-  --force                 reemplaza el archivo de resultados
+  --force                 empieza de nuevo el archivo de resultados y sustituye
+                          archivos que no escribió netsplit
   --renew                 reemplaza el archivo de resultados solo si es de otro
                           plan o de otra versión
 
@@ -580,7 +586,8 @@ Ejemplos
   ./netsplit compare scenarios/netsplits --seeds 1..5 --cell points
       una matriz de escenarios
 
-Código de salida: 0 comparado, 2 entrada incorrecta, 4 falló un protocolo
+Código de salida: 0 comparado, 1 hay una fila sin probar, 2 entrada incorrecta,
+4 falló un protocolo
 === compare --all
 Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara.
 Uso: ./netsplit compare ESCENARIO… | RESULTADOS [opciones]
@@ -608,7 +615,8 @@ Elegir las ejecuciones
 Guardar los resultados
   -o, --output ARCHIVO    escribe los resultados en este archivo SQLite. Si
                           existe, el lote continúa
-  --force                 reemplaza el archivo de resultados
+  --force                 empieza de nuevo el archivo de resultados y sustituye
+                          archivos que no escribió netsplit
   --renew                 reemplaza el archivo de resultados solo si es de otro
                           plan o de otra versión
 
@@ -696,7 +704,8 @@ Ejemplos
   ./netsplit compare scenarios/netsplits --seeds 1..5 --cell points
       una matriz de escenarios
 
-Código de salida: 0 comparado, 2 entrada incorrecta, 4 falló un protocolo
+Código de salida: 0 comparado, 1 hay una fila sin probar, 2 entrada incorrecta,
+4 falló un protocolo
 === hunt
 Halla una ejecución que incumple una expectativa y la reduce a un escenario
 pequeño.
@@ -706,8 +715,8 @@ Cada ejecución tiene su propia semilla y, con --vary, sus propios fallos
 aleatorios. El resultado es siempre la ejecución fallida de menor número, sea
 cual sea el número de procesos. Después netsplit quita fallos, nodos y tiempo
 mientras la expectativa siga incumpliéndose, y escribe el escenario reducido.
-Código de salida: 0 si halló una ejecución, 1 si no. docs/guides/hunt.md explica
-el método.
+Código de salida: 0 si halló una ejecución, 1 si no, 2 si el escenario no prueba
+nada. docs/guides/hunt.md explica el método.
 
 Opciones
   --break N|CONDICIÓN     la expectativa que se ha de incumplir: su número o
@@ -729,6 +738,7 @@ Opciones
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
                           núcleo
   -q, --quiet             no muestra el progreso
+  --force                 permite sustituir un archivo que no escribió netsplit
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII
@@ -886,6 +896,7 @@ Opciones
                           <!-- generated: validation --> y <!-- end -->
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
                           núcleo
+  --force                 permite sustituir un archivo que no escribió netsplit
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
@@ -969,15 +980,14 @@ Indicar su objetivo
 
 Otras opciones
   --details               imprime cada riesgo con su orden, y cada clave
-  --strict                con ARCHIVO: sale con 1 también por una clave sin
-                          entender, por un riesgo de los reinicios, por falta de
-                          resolutor o por un objetivo incumplido
+  --strict                con ARCHIVO: sale con 1 también por un aviso o un
+                          cambio aconsejado
   --out CARPETA           escribe report.html en esta carpeta
   --json                  imprime la respuesta como JSON
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
 
-Las 44 opciones: ./netsplit review --help --all
+Las 45 opciones: ./netsplit review --help --all
 
 Ejemplos
   ./netsplit review docs/examples/night/application.conf --nodes 3
@@ -987,8 +997,8 @@ Ejemplos
   ./netsplit review --system redis --nodes 3 --may-lose 15s
       elige los ajustes de Redis y Sentinel
 
-Código de salida: 0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar. Sin
-archivo no hay veredicto, y el código nunca es 1
+Código de salida: 0 seguro, 1 inseguro o sin veredicto, 2 entrada incorrecta o
+sin modelar. Sin archivo: 0 si recomienda un ajuste, y si no, 1
 === review --all
 Revisa los ajustes de Akka, Pekko, Erlang o una base de datos, o los elige.
 Uso: ./netsplit review [ARCHIVO…] --nodes N [opciones]
@@ -1065,7 +1075,7 @@ Leer los ajustes de un sistema real
   --harmless KEYS         estas claves no cambian ningún resultado, aunque
                           netsplit no las conozca o no las modele
   --primary NOMBRE        el primario que se revisa, si Sentinel vigila varios.
-                          Por defecto, el primero
+                          Por defecto, todos
   --product NOMBRE        la versión que usa: akka-2.5, otp-24, patroni-3.0
   --env NOMBRE=VALOR      una variable de los ajustes de Akka, Pekko o Erlang
                           (repetible)
@@ -1075,11 +1085,11 @@ Otras opciones
                           núcleo disponible
   -q, --quiet             no muestra el progreso
   --details               imprime cada riesgo con su orden, y cada clave
-  --strict                con ARCHIVO: sale con 1 también por una clave sin
-                          entender, por un riesgo de los reinicios, por falta de
-                          resolutor o por un objetivo incumplido
+  --strict                con ARCHIVO: sale con 1 también por un aviso o un
+                          cambio aconsejado
   --out CARPETA           escribe report.html en esta carpeta
   --json                  imprime la respuesta como JSON
+  --force                 permite sustituir un archivo que no escribió netsplit
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
@@ -1094,8 +1104,8 @@ Ejemplos
   ./netsplit review --system redis --nodes 3 --may-lose 15s
       elige los ajustes de Redis y Sentinel
 
-Código de salida: 0 seguro, 1 inseguro, 2 entrada incorrecta o sin modelar. Sin
-archivo no hay veredicto, y el código nunca es 1
+Código de salida: 0 seguro, 1 inseguro o sin veredicto, 2 entrada incorrecta o
+sin modelar. Sin archivo: 0 si recomienda un ajuste, y si no, 1
 === replay
 Indica el estado de un clúster según sus registros y halla los fallos que
 encajan.
@@ -1124,7 +1134,7 @@ Opciones
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
 
-Las 19 opciones: ./netsplit replay --help --all
+Las 20 opciones: ./netsplit replay --help --all
 
 Ejemplos
   ./netsplit replay docs/examples/split --out incident
@@ -1166,6 +1176,7 @@ Opciones
                           ajustes
   --json                  imprime la respuesta como JSON
   -q, --quiet             no muestra el progreso
+  --force                 permite sustituir un archivo que no escribió netsplit
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
@@ -1216,6 +1227,7 @@ Opciones:
   --screenshot <FILE>  dibuja la ventana en PNG, SVG o PDF, sin pantalla
   --html <FILE>        escribe la ejecución como página web, que no necesita
                        red
+  --force              sustituye un archivo que no escribió netsplit
   --seed <N>           otros números aleatorios. Por defecto, los del archivo
   --set <NAME=VALUE>   cambia un ajuste: heartbeat.timeout=5s
   --variant <NAME>     ejecuta esta variante del escenario
@@ -1256,6 +1268,7 @@ Opciones
                           ejecución sin poder cambiarla
   --engine ARCHIVO        usa este netsplit-engine.js. Por defecto, el de este
                           netsplit
+  --force                 permite sustituir un archivo que no escribió netsplit
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII
@@ -1309,6 +1322,7 @@ Opciones
                           las muestra junto a las correctas
   --check                 ejecuta todas las lecciones, ejercicios y cifras, e
                           informa de los errores
+  --force                 permite sustituir un archivo que no escribió netsplit
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
@@ -1352,6 +1366,7 @@ Opciones
   --gradescope CARPETA    escribe un corrector automático para Gradescope
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
                           núcleo
+  --force                 permite sustituir un archivo que no escribió netsplit
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
   --ascii                 imprime solo caracteres ASCII
@@ -1417,6 +1432,7 @@ Opciones
                           la clave, o CARPETA-marks para una práctica
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
                           núcleo
+  --force                 permite sustituir un archivo que no escribió netsplit
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never

@@ -5,9 +5,11 @@
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/batch/caution.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/batch/batch_part.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
+#include "sim/run/replay_line.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -30,6 +32,26 @@ constexpr Text kBatchOnlyPlan{
     "--part 0/4 -o part-0.sqlite\n"};
 
 }  // namespace
+
+bool tell_untested(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal) {
+  constexpr Text kRowUntested{
+      "No run of this setting tested expectation {0}. The report gives the reason:\n  {1}",
+      "Ninguna ejecución de este ajuste probó la expectativa {0}. El informe da el motivo:\n  {1}"};
+  for (std::size_t s = 0; s < prepared.scenarios.size() && prepared.plan.study.is_null(); ++s) {
+    const std::vector<batch::Caution> rows = batch::cautions_of(prepared, store, s);
+    const auto row =
+        std::ranges::find_if(rows, [](const batch::Caution& one) { return one.untested.has_value(); });
+    if (row == rows.end()) continue;
+    const std::uint64_t run =
+        (s * rows.size() + static_cast<std::size_t>(row - rows.begin())) * prepared.plan.seeds.count();
+    complain(terminal, format(terminal.language, kRowUntested, row->untested.value_or(0) + 1,
+                              printable(netsplit::replay_line(
+                                  terminal.program, prepared.plan.scenarios[s].path,
+                                  prepared.configuration_of(run).overrides, prepared.seed_of(run)))));
+    return true;
+  }
+  return false;
+}
 
 void tell_failures(const batch::Store& store, std::uint64_t runs, const Terminal& terminal) {
   const auto failures = store.failures(runs);

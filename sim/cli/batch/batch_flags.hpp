@@ -64,6 +64,8 @@ void tell_without_row(const batch::Progress& progress, const Terminal& terminal)
 std::string closing_lines(const BatchEnd& end, std::uint64_t as_stated, const Terminal& terminal);
 std::string filled_line(const batch::Prepared& prepared, const Terminal& terminal);
 
+/// Returns whether some row has a constraint that none of its runs has tested, and names the first one.
+bool tell_untested(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal);
 /// Runs that broke off: how many, and the first with its command. Nothing if there are none.
 void tell_failures(const batch::Store& store, std::uint64_t runs, const Terminal& terminal);
 

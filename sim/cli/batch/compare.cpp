@@ -11,7 +11,6 @@
 #include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
-#include "sim/batch/caution.hpp"
 #include "sim/batch/figure.hpp"
 #include "sim/batch/goal.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
@@ -25,7 +24,6 @@
 #include "sim/cli/shell/sentences.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/inquiry/inquiry.hpp"
-#include "sim/run/replay_line.hpp"
 #include "sim/run/version.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -158,27 +156,6 @@ batch::Prepared prepare(const Arguments& arguments, const Registry& registry, co
     }
   }
   throw BadInput(std::move(problems));
-}
-
-/// Returns whether some row has a constraint that none of its runs has tested, and names the first one.
-bool tell_untested(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal) {
-  constexpr Text kRowUntested{
-      "No run of this setting tested expectation {0}. The report gives the reason:\n  {1}",
-      "Ninguna ejecución de este ajuste probó la expectativa {0}. El informe da el motivo:\n  {1}"};
-  for (std::size_t s = 0; s < prepared.scenarios.size() && prepared.plan.study.is_null(); ++s) {
-    const std::vector<batch::Caution> rows = batch::cautions_of(prepared, store, s);
-    const auto row =
-        std::ranges::find_if(rows, [](const batch::Caution& one) { return one.untested.has_value(); });
-    if (row == rows.end()) continue;
-    const std::uint64_t run =
-        (s * rows.size() + static_cast<std::size_t>(row - rows.begin())) * prepared.plan.seeds.count();
-    complain(terminal, format(terminal.language, kRowUntested, row->untested.value_or(0) + 1,
-                              printable(netsplit::replay_line(
-                                  terminal.program, prepared.plan.scenarios[s].path,
-                                  prepared.configuration_of(run).overrides, prepared.seed_of(run)))));
-    return true;
-  }
-  return false;
 }
 
 /// Returns whether the input plan is the file that --out would write. That file then stays unchanged. Throws

@@ -32,15 +32,8 @@ constexpr Text kAnswersOfOtherSheet{"this file has the answers to another sheet"
                                     "este archivo tiene las respuestas de otra tarea"};
 constexpr Text kAnswersOfOtherSheetHint{"name another file with --answers",
                                         "indique otro archivo con --answers"};
-constexpr Text kCourseUnknown{"there is no course {}", "no existe el curso {}"};
 constexpr Text kCourseOrLessonUnknown{"there is no course or lesson {}",
                                       "no existe ningún curso ni lección {}"};
-constexpr Text kCourseUnknownHint{"name a folder with a course.json, or a shipped course: {}",
-                                  "indique una carpeta con un course.json, o un curso incluido: {}"};
-constexpr Text kFolderWithoutCourse{"the folder {} has no course.json with lessons",
-                                    "la carpeta {} no tiene un course.json con lecciones"};
-constexpr Text kFolderWithoutCourseHint{"check the name of the file: some editors add .txt",
-                                        "compruebe el nombre del archivo: algunos editores añaden .txt"};
 constexpr Text kLessonUnknown{"there is no lesson {}", "no existe la lección {}"};
 constexpr Text kLessonUnknownHint{"write a number from 1 to {}, a lesson's name, or next",
                                   "escriba un número del 1 al {}, el nombre de una lección o next"};
@@ -69,12 +62,6 @@ constexpr Text kSheetUnfinished{"The input ended before the last field.",
 
 constexpr std::string_view kCourseFlags[] = {"--check", "--statement", "--assignment", "--claims",
                                              "--notes", "--collect",   "--restart"};
-
-/// Requires a word that names no course.
-void refuse_folder(const std::string& word) {
-  if (std::error_code none; std::filesystem::is_directory(word, none))
-    throw BadInput("course", say(kFolderWithoutCourse, shown(word, 100)), say(kFolderWithoutCourseHint));
-}
 
 /// The word for a course that the user has not named.
 std::string default_word(const course::Course& course) {
@@ -343,22 +330,6 @@ void check_course_flags(const Arguments& arguments, bool has_lesson) {
   check_answer_flags(arguments);
 }
 
-/// The file of the course. A single word that names no course is a lesson of the default course.
-std::string course_file_of(const std::vector<std::string>& words) {
-  if (std::string named = words.empty() ? std::string() : course::find_course(words[0]); !named.empty())
-    return named;
-  std::error_code none;
-  // The reader reports what a file lacks.
-  if (!words.empty() && std::filesystem::is_regular_file(words[0], none)) return words[0];
-  const bool may_be_lesson =
-      words.empty() || (words.size() == 1 && words[0].find_first_of("/.") == std::string::npos);
-  if (std::string usual = may_be_lesson ? course::default_course() : std::string(); !usual.empty())
-    return usual;
-  if (!words.empty()) refuse_folder(words[0]);
-  throw BadInput("course", say(kCourseUnknown, shown(words.empty() ? "course.json" : words[0], 100)),
-                 say(kCourseUnknownHint, fmt::format("{}", fmt::join(course::shipped_courses(), ", "))));
-}
-
 int act_on_course(const Arguments& arguments, const Terminal& terminal) {
   const std::vector<std::string>& words = arguments.words();
   const std::string file = course_file_of(words);
@@ -394,15 +365,6 @@ int act_on_course(const Arguments& arguments, const Terminal& terminal) {
 }
 
 }  // namespace
-
-course::Course course_called(const std::string& word, const Terminal& terminal) {
-  Problems problems;
-  // With a second word, the first one cannot be a lesson.
-  auto course = course::read_course(course_file_of({word, ""}), problems);
-  if (!course) throw BadInput(std::move(problems));
-  course::use_programs(*course, terminal.programs);
-  return std::move(*course);
-}
 
 Command course_command() {
   Command command;

@@ -27,6 +27,10 @@ void do_exercise(const course::Exercise& exercise, const Dialogue& dialogue);
 void do_assignment(const course::Handout& handout, const course::Course& course, course::ProgressFile& file,
                    const Dialogue& dialogue, const std::function<void()>& on_answer);
 
+/// Throws BadInput if the word is a folder. Requires a word that names no course.
+void refuse_folder(const std::string& word);
+/// The file of the course. A single word that names no course is a lesson of the default course.
+std::string course_file_of(const std::vector<std::string>& words);
 /// Reads the course that a word names, and gives it the programs of --program. Throws BadInput.
 course::Course course_called(const std::string& word, const Terminal& terminal);
 
