@@ -93,7 +93,13 @@ TEST_CASE("a file of format 1 is shown as the program shows the same plan that i
   const std::string path = copy_of(kFormat1, folder);
   const std::string text = shown(path);
   INFO(text);
-  CHECK(text == shown(path, prepared(batch::stored_plan(path))));
+  // Only the headings differ, because the stored percentiles left out failed requests.
+  const auto figures_of = [](const std::string& page) {
+    const std::size_t row = page.find("\ntwo halves ") + 1;
+    return unwrapped(page.substr(row, page.find("two halves: cinco") - row));
+  };
+  CHECK(figures_of(text) == figures_of(shown(path, prepared(batch::stored_plan(path)))));
+  CHECK(says(text, "ok latency"));
   CHECK(says(text, "two halves"));
   CHECK(says(text, "294 ±27"));
   CHECK(says(text, "escrituras"));

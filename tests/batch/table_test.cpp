@@ -368,12 +368,13 @@ TEST_CASE("beside a latency stands how many operations it is not of") {
                  columns})
         .out;
   };
-  const std::string alone = table("p95(register.latency)");
+  const std::string alone = table("mean(register.latency)");
   INFO(alone);
   CHECK(has(alone, " % not ok"));
-  const std::string beside = table("p95(register.latency),failed(register)");
+  const std::string beside = table("mean(register.latency),failed(register)");
   INFO(beside);
   CHECK_FALSE(has(beside, " % not ok"));
+  CHECK(has(table("p95(register.latency)"), "no answer"));
 }
 
 TEST_CASE("a bank's table has money among its columns, also where none was lost") {

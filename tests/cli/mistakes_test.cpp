@@ -35,12 +35,12 @@ Ended call_or_kill(std::vector<std::string> words) {
   return call(words, {.program = "/usr/bin/timeout"});
 }
 
-struct Mistake {
+struct WrongCall {
   const char *protocol, *code, *says;
   bool is_fault = false;
 };
 
-constexpr Mistake kMistakes[] = {
+constexpr WrongCall kMistakes[] = {
     {"throws-int", "on_message(hello)", "throw int"},
     {"past-vector", "on_message(hello)", "throw std::out_of_range: vector::"},
     {"null-pointer", "on_message(hello)", "it dereferenced a null pointer", true},
@@ -68,7 +68,7 @@ using namespace mistakes_test;
 TEST_CASE("an error in a protocol prints time, node, handler, reason and the command to repeat it",
           "[slow]") {
   const Folder folder;
-  for (const Mistake& mistake : kMistakes) {
+  for (const WrongCall& mistake : kMistakes) {
     if (mistake.is_fault && !kFaultsAreOurs) continue;
     const std::string file = folder.file("m.json", scenario_with(mistake.protocol));
     const Ended ended = call_or_kill({"run", file, "--seed", "7"});

@@ -81,7 +81,7 @@ TEST_CASE("a link, a folder of --out and the topology's file lead to no loss eit
                                "network": {"topology": {"graphml": "pair.graphml"}}})");
   CHECK(has(
       keeps(
-          "run pair.json --graphml ./pair.graphml", "pair.graphml",
+          "run pair.json --graphml ./pair.graphml --force", "pair.graphml",
           R"(<graphml><graph edgedefault="undirected"><node id="a"/><node id="b"/><edge source="a" target="b"/></graph></graphml>)"),
       "this is the input file"));
 }
@@ -118,7 +118,8 @@ TEST_CASE("only --force replaces a user's file of the same format") {
            {"run small.json --trace app.jsonl", "app.jsonl", "{\"t\":1,\"level\":\"info\"}\n"},
            {"run small.json --graphml net.graphml", "net.graphml", "<?xml version=\"1.0\"?>\n<graphml/>"},
            {"page small.json", "small.html", "<!DOCTYPE html>\n<p>My notes</p>"},
-           {"hunt small.json --break 1 --runs 50 -o mine.json", "mine.json", small_scenario()}}) {
+           {"hunt small.json --break 1 --set timeout=15s --runs 5 -o mine.json", "mine.json",
+            small_scenario()}}) {
     INFO(command);
     folder.file(name, text);
     CHECK(call(words_in(command), {.from = folder.path()}).code == 2);

@@ -51,7 +51,7 @@ TEST_CASE("a resize takes the node out of service, and it comes back with the ne
   check_finally(
       one_server(R"("size": "small",)", R"({"at": "30min", "resize": "web", "to": "big", "away": "6min"})"),
       {"cost.nodes == 46USD", "cost.hourly == 101USD", "request.unknown >= 35", "request.unknown <= 37",
-       "min(load.response) == 125ms", "max(load.response) == 1s"});
+       "min(load.response) == 125ms", "max(load.ok.response) == 1s"});
   check_finally(
       one_server(
           "",

@@ -87,7 +87,6 @@ TEST_CASE("what has no room leaves the old file as it was") {
   folder.file("entries.json", text_of(source_dir() + "/tests/compat/052c42f/stored/published.json"));
   const std::string page =
       "my words\n<!-- generated: validation -->\n\n<!-- end -->\n<testsuites/>" + std::string(1'500, '.');
-  // Each over a file of its own kind.
   const std::vector<std::pair<std::string, std::string>> commands = {
       {"run small.json --trace", "old.jsonl"},
       {"run small.json --svg", "old.svg"},
@@ -101,7 +100,7 @@ TEST_CASE("what has no room leaves the old file as it was") {
     // In blocks of 512 bytes, or of 1024 where the shell is bash.
     std::string line = "(ulimit -f 1; \"$N\" ";
     line.append(command).append(" ").append(old).append(
-        " 2>&1 >/dev/null | grep -q 'the file is as it was')");
+        " --force 2>&1 >/dev/null | grep -q 'the file is as it was')");
     CHECK(shell(folder, line) == 0);
     CHECK(text_of(folder / old) == page);
   }
@@ -112,7 +111,7 @@ TEST_CASE("a trace whose run is killed, or whose terminal is closed, leaves the 
   const std::string scenario = folder.file("endless.json", endless_scenario());
   for (const int signal : {SIGHUP, SIGKILL}) {
     const std::string trace = folder.file("traces/trace.jsonl", "the old trace\n");
-    const pid_t pid = start(folder, {"run", scenario, "--trace", trace, "--quiet"});
+    const pid_t pid = start(folder, {"run", scenario, "--trace", trace, "--quiet", "--force"});
     CHECK(wait_until([&] { return is_writing_in(pid, folder / "traces"); }));
     kill(pid, signal);
     CHECK(finish(folder, pid).code == -signal);

@@ -317,9 +317,7 @@ class UnknownKeys(unittest.TestCase):
                     3,
                     "--may-lose" if "appendonly" in text else "--jobs",
                     "15s" if "appendonly" in text else 1,
-                    "--faults",
-                    "faults.json",
-                    "--strict",
+                    *([] if "kernel" in text else ["--faults", "faults.json"]),
                     "--json",
                     "-q",
                     folder=folder,
@@ -327,7 +325,9 @@ class UnknownKeys(unittest.TestCase):
 
             for name, text in KINDS:
                 with self.subTest(text):
-                    self.assertEqual(review(name, re.sub(r".*KEY.*\n", "", text)).returncode, 0)
+                    known = json.loads(review(name, re.sub(r".*KEY.*\n", "", text)).stdout)
+                    # A setting removes one of the risks of Erlang's defaults.
+                    self.assertIs(known["safe"], "kernel" not in text)
                     for _ in range(3):
                         key = "".join(chance.choices(string.ascii_lowercase, k=chance.randint(4, 12)))
                         ended = review(name, text.replace("KEY", key))
