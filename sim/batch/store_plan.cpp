@@ -1,5 +1,7 @@
 // Reads of a results file what was run: the plan, and all that was known of it when it was made ready.
 
+#include <cstdint>  // SQLiteCpp uses these types without including them.
+
 #include <SQLiteCpp/SQLiteCpp.h>
 
 #include <filesystem>

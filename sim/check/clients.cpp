@@ -13,7 +13,7 @@ struct AnswerGap {
   /// The client of the success at its end.
   NodeId ended_by = kNobody;
   /// The clients that waited or failed in it.
-  NodeSet troubled{};
+  NodeSet troubled;
   SimTime first_try = kForever, last_try = kStart;
   OperationId first = kNoOperation;
 

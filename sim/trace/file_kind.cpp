@@ -18,7 +18,7 @@ using namespace std::string_view_literals;
 /// A file of that kind begins with `begins`, and contains both other texts.
 struct OwnFile {
   FileKind kind;
-  std::string_view begins, holds{}, also_holds{};
+  std::string_view begins, holds, also_holds;
 };
 constexpr OwnFile kOwnFiles[] = {
     {FileKind::trace, "{\"t\":", ",\"kind\":\"", ",\"event\":"},

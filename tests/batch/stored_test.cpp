@@ -1,5 +1,7 @@
 // What was stored opens: results files of every format, of other versions, damaged, unfinished.
 
+#include <cstdint>  // SQLiteCpp uses these types without including them.
+
 #include <SQLiteCpp/SQLiteCpp.h>
 
 #include <algorithm>

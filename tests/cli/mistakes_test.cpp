@@ -1,5 +1,7 @@
 // Tests the messages for mistakes in a protocol.
 
+#include <cstdint>  // SQLiteCpp uses these types without including them.
+
 #include <SQLiteCpp/SQLiteCpp.h>
 #include <unistd.h>
 

@@ -50,8 +50,8 @@ constexpr std::string_view kOnlyWithoutFile[] = {"--system",     "--splits", "--
 /// The review of one cluster, or of one of Sentinel's primaries.
 struct Answer {
   bool passes = false;
-  std::string primary, text, html{};
-  Json json{};
+  std::string primary, text, html;
+  Json json;
 };
 
 Answer answer_for(config::Settings settings, bool is_only_one, const Arguments& arguments,
