@@ -7,7 +7,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/check/clients.hpp"
-#include "sim/check/histories/held_writes.hpp"
+#include "sim/check/held_writes.hpp"
 
 namespace netsplit {
 namespace {

@@ -1,4 +1,4 @@
-#include "sim/check/histories/held_writes.hpp"
+#include "sim/check/held_writes.hpp"
 
 #include <algorithm>
 #include <map>

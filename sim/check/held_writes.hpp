@@ -1,5 +1,6 @@
 #pragma once
 // Finds the acknowledged writes that a store without a primary no longer has.
+// A store declares what its nodes have with held_values.
 
 #include <vector>
 
