@@ -19,6 +19,8 @@ import xml.etree.ElementTree
 
 STORED = pathlib.Path(__file__).resolve().parent / "stored"
 NETSPLIT = None
+# allotments.json sends a message to a port that nobody serves, which leaves its pass untested.
+UNTESTED = (1,)
 
 
 class Users(unittest.TestCase):
@@ -66,14 +68,14 @@ class Reports(Users):
         names = """format netsplit file scenario variant about seed scenario-hash fingerprint replay ending length ended
             all-as-stated points points-of groups network lanes happened marks-not-kept faults expectations counters lost-share
             head-of-line longest-wait configuration-disagreement bytes bill traffic topology-changes latency""".split()
-        report = json.loads(self.netsplit("run", "allotments.json", "--json"))
+        report = json.loads(self.netsplit("run", "allotments.json", "--json", codes=UNTESTED))
         self.assertEqual([name for name in report if name in names], names)
         self.assertEqual(report["format"], 1)
 
 
 class Traces(Users):
     def test_a_new_trace_has_the_keys_of_a_stored_one(self):
-        self.netsplit("run", "allotments.json", "--trace", "now.jsonl", "--quiet")
+        self.netsplit("run", "allotments.json", "--trace", "now.jsonl", "--quiet", codes=UNTESTED)
         now = [json.loads(line) for line in (self.here / "now.jsonl").read_text().splitlines()]
         old = [json.loads(line) for line in (self.here / "allotments.some.jsonl").read_text().splitlines()]
         self.assertGreater(len(old), 60)
@@ -81,7 +83,7 @@ class Traces(Users):
         self.assertLessEqual(keys_of(old), keys_of(now))
 
     def test_why_is_a_walk_from_cause_to_cause(self):
-        self.netsplit("run", "allotments.json", "--trace", "now.jsonl", "--quiet")
+        self.netsplit("run", "allotments.json", "--trace", "now.jsonl", "--quiet", codes=UNTESTED)
         now = [json.loads(line) for line in (self.here / "now.jsonl").read_text().splitlines()]
         # What scheduled an event came before it: its number is lower.
         by_event = {line["event"]: line for line in now if line["cause"] < line["event"]}
