@@ -161,7 +161,8 @@ VALUE = [Box(Pair(1, {2}), Role.B), {Role.A: Bits.X | Bits.Y}]
         page = (ROOT / "docs/extending/programs.md").read_text("utf-8")
         (self.folder / "larger.py").write_text(re.search("```python\n(from netsplit import Strategy.*?)```", page, re.S)[1])
         self.assertRegex(
-            self.netsplit("review", "--nodes", "3", "--splits", "crash", "--details", "-q", self.flag("larger")), " larger "
+            self.netsplit("review", "--nodes", "3", "--splits", "crash", "--details", "-q", self.flag("larger"), code=1),
+            " larger ",
         )
 
 
