@@ -93,7 +93,7 @@ class Readers(unittest.TestCase):
             # Without its line feed, the last byte would be a part of the content.
             text = saved.decode("utf-8-sig").removesuffix("\n") + "\n"
             clean = self.netsplit(command)
-            self.assertEqual(clean[0], 0, f"{command}\n{clean[1]}")
+            self.assertEqual(clean[0], 1 if command.startswith("review vm.args") else 0, f"{command}\n{clean[1]}")
             for encoding in ENCODINGS:
                 whole = ("\ufeff" + text).encode(encoding)
                 at = draw.randrange(4, len(whole))

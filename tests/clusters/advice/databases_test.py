@@ -142,6 +142,7 @@ class Patroni(unittest.TestCase):
         expect = [{"finally": one} if isinstance(one, str) else one for one in conditions]
         sets = [f"patroni.{name.replace('_', '-')}={value}" for name, value in parameters.items()]
         sets += ["/timeline=" + json.dumps(steps), "/expect=" + json.dumps(expect), "/length=3min"]
+        sets.append('/on-purpose=["model-limit"]')
         ended = call("run", DATA / "patroni-storm.json", "-q", "--seed", seed, *(word for one in sets for word in ("--set", one)))
         self.assertIn(ended.returncode, (0, 1), ended.stderr)
         return ended.returncode == 0
