@@ -87,7 +87,7 @@ Json LiveCluster::answer(Json question) try {
     orders_ = search->next(static_cast<unsigned>(question["workers"].integer()));
     if (question["shows"] != Json(true)) return {{"orders", orders_.size()}, {"html", ""}};
     advice::Page page = page_so_far(search->advice(), language_);
-    if (const auto& first = search->first_advice(); first && input_.settings.value().unread.empty())
+    if (const auto& first = search->first_advice(); first && inquiry_->has_early_verdict())
       page.verdict = {{first_verdict(*first, language_)}};
     return {{"orders", orders_.size()}, {"html", to_html(page)}};
   }

@@ -23,7 +23,6 @@ constexpr Text kReviewNeedsSize{"these files do not give the size of the cluster
                                 "estos archivos no indican el tamaño del clúster"};
 constexpr Text kReviewNeedsSizeHint{"add either --nodes N or --members FILE",
                                     "añada --nodes N o bien --members ARCHIVO"};
-constexpr Text kReviewOfPrimary{"Primary {}:\n", "Primario {}:\n"};
 constexpr Text kReviewProgress{"testing the settings and changes to them: {} runs",
                                "probando los ajustes y posibles cambios: {} ejecuciones"};
 
@@ -47,29 +46,61 @@ constexpr std::string_view kOnlyWithFile[] = {"--define", "--env", "--strict", "
 constexpr std::string_view kOnlyWithoutFile[] = {"--system",     "--splits", "--rates", "--print-faults",
                                                  "--strategies", "--over",   "--seeds", "--set"};
 
-/// The review of one cluster, or of one of Sentinel's primaries.
-struct Answer {
-  bool passes = false;
-  std::string primary, text, html;
-  Json json;
-};
+/// The first review, with the others inside it.
+Json reviews_json(const std::vector<review::Review>& all, const Terminal& terminal) {
+  const auto json_of = [&](const review::Review& one) {
+    Json json = review_json(one, terminal.program, terminal.language);
+    if (!one.settings.other_primaries.empty()) json.add("primary", one.settings.root);
+    if (!one.settings.host_files.empty()) json.add("host-files", one.settings.host_files);
+    return json;
+  };
+  Json json = json_of(all.front());
+  for (const review::Review& other : all | std::views::drop(1)) json["others"].push(json_of(other));
+  return json;
+}
 
-Answer answer_for(config::Settings settings, bool is_only_one, const Arguments& arguments,
-                  const Terminal& terminal) {
-  const Language language = terminal.language;
-  if (settings.unsupported && !arguments.has("--json")) {
+/// Prints the warnings. Throws BadInput.
+inquiry::Input review_input(const Arguments& arguments, const Terminal& terminal) {
+  inquiry::Input input =
+      inquiry::read_input(inquiry::Job::review, arguments.words(), settings_request(arguments));
+  if (const Problems warnings = input.warnings(); !warnings.empty()) complain(terminal, warnings);
+  if (const config::Settings& settings = input.settings.value();
+      settings.unsupported && !arguments.has("--json")) {
     TextPage page(terminal.colour);
-    config::add_key_lists(page, settings, language);
+    config::add_key_lists(page, settings, terminal.language);
     print(terminal, page.text());
   }
-  if (!is_only_one) settings.other_primaries.clear();
-  const inquiry::Input input{inquiry::Job::review, settings};
+  return input;
+}
+
+int print_reviews(const inquiry::Inquiry& asked, const Arguments& arguments, const Terminal& terminal) {
+  const bool is_json = arguments.has("--json");
+  std::string text;
+  for (const review::Review& one : asked.reviews())
+    text += (text.empty() ? "" : "\n") + review_text(one, terminal.program, arguments.has("--details"),
+                                                     terminal.language, terminal.colour && !is_json);
+  if (is_json) print_bytes(to_report_json(reviews_json(asked.reviews(), terminal).add("text", text)));
+  else print(terminal, text);
+  if (const auto out = arguments.value("--out"))
+    write_report(*out, asked.html({terminal.language, terminal.program}));
+  const auto passes = [&](const review::Review& one) {
+    return one.is_safe() && !(arguments.has("--strict") && one.has_advice());
+  };
+  return std::ranges::all_of(asked.reviews(), passes) ? exit_code::as_stated : exit_code::not_as_stated;
+}
+
+int review_settings(const Arguments& arguments, const Terminal& terminal) {
+  for (const std::string_view flag : kOnlyWithoutFile)
+    if (arguments.has(flag))
+      throw BadInput(std::string(flag), say(kReviewFlagWithoutFile),
+                     say(flag == "--set" ? kReviewUseDefine : kReviewFlagWithoutFileHint));
+  const Language language = terminal.language;
+  const inquiry::Input input = review_input(arguments, terminal);
   const inquiry::Request request =
       read_request(input.job, typed_fields(arguments, config::Field::nodes, config::Field::exhaustive), {});
   if (lacks_size(input, request) || (arguments.has("--nodes") && arguments.has("--members")))
     throw BadInput("review", say(kReviewNeedsSize), say(kReviewNeedsSizeHint));
-  const auto out = arguments.value("--out");
-  if (out) check_report_folder(arguments, *out);
+  if (const auto out = arguments.value("--out")) check_report_folder(arguments, *out);
   const Registry registry = registry_with(terminal.programs);
   ProgressBar bar(terminal, arguments.has("--quiet"));
   // Null unless a first result is still to be shown.
@@ -84,57 +115,10 @@ Answer answer_for(config::Settings settings, bool is_only_one, const Arguments& 
   };
   inquiry::Inquiry asked(input, request, registry, {.jobs = jobs_of(arguments), .go_on = go_on},
                          terminal.programs);
-  if (is_only_one && settings.unread.empty() && settings.defects.empty()) search = asked.search();
+  if (asked.has_early_verdict()) search = asked.search();
   asked.finish();
-  const review::Review& found = *asked.review();
   bar.clear();
-  const bool is_json = arguments.has("--json");
-  Answer answer{found.is_safe() && !(arguments.has("--strict") && found.has_advice()), settings.root,
-                review_text(found, terminal.program, arguments.has("--details"), language,
-                            terminal.colour && !is_json)};
-  if (!is_only_one) answer.text.insert(0, format(language, kReviewOfPrimary, printable(settings.root)));
-  if (is_json) answer.json = review_json(found, terminal.program, language);
-  if (out) answer.html = asked.html({language, terminal.program});
-  return answer;
-}
-
-/// One that fails comes first.
-std::vector<Answer> answers_for(const Arguments& arguments, const Terminal& terminal) {
-  config::SettingsRequest request = settings_request(arguments);
-  request.reads_each_primary = true;
-  config::Settings first =
-      inquiry::read_input(inquiry::Job::review, arguments.words(), request).settings.value();
-  if (!first.warnings.empty()) complain(terminal, first.warnings);
-  std::vector<config::Settings> all = std::exchange(first.of_other_primaries, {});
-  all.insert(all.begin(), std::move(first));
-  std::vector<Answer> answers;
-  answers.reserve(all.size());
-  for (const config::Settings& settings : all)
-    answers.push_back(answer_for(settings, all.size() == 1, arguments, terminal));
-  std::ranges::stable_sort(answers, {}, &Answer::passes);
-  return answers;
-}
-
-int review_settings(const Arguments& arguments, const Terminal& terminal) {
-  for (const std::string_view flag : kOnlyWithoutFile)
-    if (arguments.has(flag))
-      throw BadInput(std::string(flag), say(kReviewFlagWithoutFile),
-                     say(flag == "--set" ? kReviewUseDefine : kReviewFlagWithoutFileHint));
-  std::vector<Answer> answers = answers_for(arguments, terminal);
-  Answer& worst = answers.front();
-  std::string text = worst.text;
-  for (const Answer& other : answers | std::views::drop(1)) text += "\n" + other.text;
-  if (arguments.has("--json")) {
-    Json others = Json::array();
-    for (Answer& other : answers | std::views::drop(1)) others.push(other.json.add("primary", other.primary));
-    if (answers.size() > 1)
-      worst.json.add("primary", worst.primary).add("other-primaries", std::move(others));
-    print_bytes(to_report_json(worst.json.add("text", text)));
-  } else {
-    print(terminal, text);
-  }
-  if (const auto out = arguments.value("--out")) write_report(*out, worst.html);
-  return worst.passes ? exit_code::as_stated : exit_code::not_as_stated;
+  return print_reviews(asked, arguments, terminal);
 }
 
 /// Gives the answer of `compare` with the same flags.

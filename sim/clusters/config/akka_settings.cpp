@@ -121,7 +121,7 @@ class AkkaReader {
   Settings read() {
     // So far, only includes have given warnings.
     for (const Problem& warning : settings_.warnings.sorted())
-      settings_.add_unread("include", {warning.file, warning.place.line}, warning.message);
+      settings_.add_doubtful(kIncludeKey, {warning.file, warning.place.line}, warning.message);
     try {
       choose_root();
       settings_.root = root_;

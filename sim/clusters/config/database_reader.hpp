@@ -2,6 +2,8 @@
 // What the readers of Patroni, repmgr and Redis share: the value that counts for each key, and the step from
 // these values to parameters.
 
+#include <filesystem>
+
 #include "sim/clusters/config/database_settings.hpp"
 #include "sim/clusters/config/known_keys.hpp"
 #include "sim/clusters/config/yaml_values.hpp"
@@ -17,6 +19,11 @@ std::optional<bool> switch_in(std::string_view word);
 /// Splits a line at spaces, equals signs and quotes. It returns at least six words, and the first is in lower
 /// case.
 std::vector<std::string> conf_words(std::string_view line);
+
+bool is_include(const std::vector<std::string>& words);
+/// Whether the line is an include that names that file. The files come from another machine, so only the end
+/// of a path counts.
+bool includes_file(const std::vector<std::string>& words, const std::filesystem::path& file);
 
 class DatabaseEntries {
  public:

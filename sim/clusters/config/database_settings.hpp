@@ -26,12 +26,20 @@ struct DatabaseFile {
   bool is_partial = false;
   /// The key of a text inside YAML. Otherwise empty.
   std::string key{};
+  /// The file is of another host than the one under review, so only its addresses count.
+  bool is_of_other_host = false;
 
   /// Whether the program itself could open it: it is neither standard input nor a text inside YAML.
   bool is_plain_file() const { return key.empty() && !is_partial && source.path != "stdin"; }
   /// The name under which another file includes it.
   const std::string& name() const { return key.empty() ? source.path : key; }
 };
+
+struct PatroniUse {
+  bool uses_etcd3 = true, is_synchronous = true;
+};
+/// The defects of that version that lose confirmed writes. The model lacks them.
+std::vector<UserText> patroni_defects(const Version& version, PatroniUse use = {});
 
 /// Tells the product from the content, or else from the name. The file may be YAML around such settings.
 std::optional<Family> database_of(const SourceFile& file);

@@ -184,7 +184,10 @@ class ErlangReader {
     return word.size() > 1 && (word[0] == '-' || word[0] == '+') && !is_digit(word[1]);
   }
 
-  void note_further_file(std::uint32_t line) { warn("include", {file_, line}, say(kFurtherFile)); }
+  void note_further_file(std::uint32_t line) {
+    settings_.warnings.add(warning_at({file_, line}, say(kFurtherFile)));
+    settings_.add_doubtful(kIncludeKey, {file_, line}, say(kFurtherFile));
+  }
 
   void note_application(const Token& name) {
     is_rabbit = is_rabbit || name.text == "rabbit";

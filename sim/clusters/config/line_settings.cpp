@@ -62,19 +62,8 @@ struct ConfLine {
   std::string_view text;
   DatabaseEntries::Entry entry;
   const DatabaseFile* file;
+  bool is_of_other_host = false;
 };
-
-/// Whether an include names that file. The files come from another machine, so only the end of a path counts.
-bool includes_file(const std::vector<std::string>& words, const std::filesystem::path& file) {
-  const std::filesystem::path named = words[0] == "include_dir" ? words[1] + "/*.conf" : words[1];
-  const std::string name = named.filename().string();
-  return fits_pattern(file.filename().string(), name) &&
-         (!name.contains('*') || named.parent_path().filename() == file.parent_path().filename());
-}
-
-bool is_include(const std::vector<std::string>& words) {
-  return words[0] == "include" || words[0] == "include_if_exists" || words[0] == "include_dir";
-}
 
 /// Lists the lines of all files, with each included file in the place of its include. A file that none
 /// includes overrides those that are named after it.
@@ -88,10 +77,13 @@ class ConfLines {
     for (const File& file : files_)
       for (const Statement& line : file.lines)
         for (const std::size_t other : included_by(line, file)) files_[other].is_included = true;
-    // The second pass reads files that only include each other.
-    for (const bool is_included : {false, true})
+    // The hosts under review come first, because another host may include the same file. The last pass reads
+    // files that only include each other.
+    for (const int pass : {0, 1, 2})
       for (std::size_t f = 0; f < files_.size(); ++f)
-        if (files_[f].is_included == is_included && !files_[f].is_read) add(files_[f], -static_cast<int>(f));
+        if ((files_[f].is_included ? 2 : static_cast<int>(files_[f].file->is_of_other_host)) == pass &&
+            !files_[f].is_read)
+          add(files_[f], -static_cast<int>(f), files_[f].file->is_of_other_host);
   }
 
   std::vector<ConfLine> lines;
@@ -109,23 +101,29 @@ class ConfLines {
     std::vector<std::size_t> found;
     for (std::size_t f = 0; f < files_.size() && is_include(words); ++f)
       if (&files_[f] != &from && includes_file(words, files_[f].file->name())) found.push_back(f);
+    // Each host's folder may have a file of that name.
+    const auto is_elsewhere = [&](std::size_t f) {
+      return !files_[f].file->source.path.starts_with(
+          (std::filesystem::path(from.file->source.path).parent_path() / "").string());
+    };
+    if (!std::ranges::all_of(found, is_elsewhere)) std::erase_if(found, is_elsewhere);
     std::ranges::stable_sort(found, {}, [&](std::size_t f) { return files_[f].file->name(); });
     return found;
   }
 
-  void add(File& file, int order) {
+  void add(File& file, int order, bool is_of_other_host) {
     file.is_read = true;
     for (const Statement& line : file.lines) {
       const Origin origin{file.file->source.path, line.line};
       const std::vector<std::size_t> included = included_by(line, file);
       if (!is_include(conf_words(line.text))) {
-        lines.push_back({line.text, {"", origin, {0, order}}, file.file});
+        lines.push_back({line.text, {"", origin, {0, order}}, file.file, is_of_other_host});
       } else if (included.empty()) {
         settings_.warnings.add(warning_at(origin, say(kIncludeUnread)));
-        settings_.add_unread("include", origin, say(kIncludeUnread));
+        settings_.add_doubtful(kIncludeKey, origin, say(kIncludeUnread));
       }
       for (const std::size_t f : included)
-        if (!files_[f].is_read) add(files_[f], order);
+        if (!files_[f].is_read) add(files_[f], order, is_of_other_host);
     }
   }
 
@@ -184,7 +182,8 @@ class RedisReader {
     Settings& settings = entries_.settings;
     std::set<std::string> server_files;
     for (const DatabaseFile& file : files)
-      if (std::ranges::none_of(statements_of(file.source.text),
+      if (!file.is_of_other_host &&
+          std::ranges::none_of(statements_of(file.source.text),
                                [](const Statement& line) { return conf_words(line.text)[0] == "sentinel"; }))
         server_files.insert(file.source.path);
     for (const DatabaseFile& file : files) warn_of_trailing_comment(file.source, settings);
@@ -257,6 +256,7 @@ class RedisReader {
     const std::vector<std::string> words = conf_words(line.text);
     if (words[0] == "sentinel") return add_directive(line, words);
     hosts_.add(words, line.entry.origin, line.file);
+    if (line.is_of_other_host) return;
     if (words[0] == "rename-command")
       return entries_.put(words[0] + "." + lower_case(words[1]), with_text(line, "renamed"));
     // One line can have the limits of several classes.
@@ -277,6 +277,7 @@ class RedisReader {
       return settings.add_unread(directive, line.entry.origin, say(kUnmonitored));
     }
     if (is_global(directive) || words[2] == settings.root) hosts_.add(words, line.entry.origin, line.file);
+    if (line.is_of_other_host) return;
     if (directive == "resolve-hostnames") resolves_names_ = switch_in(lower_case(words[2])) == true;
     if (key == "quorum" && std::ranges::any_of(words[3], is_letter) &&
         words[3].find_first_of(":${") == std::string::npos)
@@ -296,11 +297,24 @@ class RedisReader {
 
 }  // namespace
 
+bool is_include(const std::vector<std::string>& words) {
+  return words[0] == "include" || words[0] == "include_if_exists" || words[0] == "include_dir";
+}
+
+bool includes_file(const std::vector<std::string>& words, const std::filesystem::path& file) {
+  if (!is_include(words)) return false;
+  const std::filesystem::path named = words[0] == "include_dir" ? words[1] + "/*.conf" : words[1];
+  const std::string name = named.filename().string();
+  return fits_pattern(file.filename().string(), name) &&
+         (!name.contains('*') || named.parent_path().filename() == file.parent_path().filename());
+}
+
 Settings repmgr_settings(const std::vector<DatabaseFile>& files, const Product& product) {
   constexpr std::string_view kTimeout = "connect_timeout";
   DatabaseEntries entries(product);
   Settings& settings = entries.settings;
   for (const ConfLine& line : ConfLines(files, settings).lines) {
+    if (line.is_of_other_host) continue;
     const std::vector<std::string> words = conf_words(line.text);
     entries.put(words[0], with_text(line, words[1]));
     if (const std::size_t at = line.text.rfind(kTimeout);

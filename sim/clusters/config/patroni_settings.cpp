@@ -41,6 +41,9 @@ constexpr Text kOnlyDynamic{
     kReviewSource{"review the cluster that this one follows", "revise el clúster al que sigue este"},
     kOutsideSection{"netsplit does not know whether it reaches Patroni",
                     "netsplit no sabe si llega a Patroni"},
+    kUnflushed{
+        "the runs treat off as local. With off, any crash of the primary also loses its last 600 ms of commits",
+        "las ejecuciones tratan off como local. Con off, cualquier caída del primario pierde además sus últimos 600 ms de transacciones"},
     kNoSuchValue{"PostgreSQL has no such value", "PostgreSQL no admite ese valor"},
     kNoQuorum{"before version 4.0, Patroni takes synchronous_mode: quorum for false",
               "antes de la versión 4.0, Patroni entiende synchronous_mode: quorum como false"};
@@ -137,7 +140,7 @@ class PatroniReader {
       std::vector<YamlValue> values = values_of(file.source);
       const std::optional<Wrapping> wrapping = wrapping_of(values);
       if (!wrapping || file.is_partial) add_unread_file(file.source.path, entries_.settings);
-      if (wrapping) files_.push_back({&file.source, std::move(values), *wrapping});
+      if (wrapping) files_.push_back({&file.source, std::move(values), *wrapping, file.is_of_other_host});
       // patronictl takes the cluster's name from this key.
       if (std::string& own = entries_.settings.program_file; own.empty() && wrapping == Wrapping::none &&
                                                              file.is_plain_file() &&
@@ -168,7 +171,11 @@ class PatroniReader {
     if (settings.product.version[0] == kLatest)
       settings.assumed.push_back(names.sentence(say(kPatroniVersion), Field::product));
     if (settings.product.version < kAdjustingPatroni) settings.parameters.values[kAdjustsTimers] = "false";
-    note_defects();
+    settings.defects = patroni_defects(
+        settings.product.version,
+        {.uses_etcd3 = std::ranges::none_of(files_, [](const File& file) { return file.has_key({"etcd."}); }),
+         .is_synchronous =
+             entries_.is_on("synchronous_mode") || entries_.value("synchronous_mode") == "quorum"});
     if (settings.arbiters && settings.arbiters->number == 1)
       settings.warnings.add(
           warning_at(settings.arbiters->source.origin, say(kOneStore, names.of(Field::arbiter_zones))));
@@ -180,6 +187,7 @@ class PatroniReader {
     const SourceFile* source;
     std::vector<YamlValue> values;
     Wrapping wrapping;
+    bool is_of_other_host = false;
     /// It has all dynamic settings, as the output of `patronictl show-config` does.
     bool is_live = false;
 
@@ -230,24 +238,6 @@ class PatroniReader {
     return values;
   }
 
-  /// Sources: Patroni's pull request 2689, and the release notes of 3.1.2.
-  void note_defects() {
-    constexpr Text kTakesKeyBack{
-        "Before version 3.0.3, a primary that was cut off with a member of etcd can take the leader key back. All writes since the failover are then lost, also in the synchronous mode.",
-        "Antes de la versión 3.0.3, un primario que quedó aislado con un miembro de etcd puede recuperar la clave de líder. Se pierden entonces todas las escrituras posteriores al relevo, también en modo síncrono."},
-        kConfirmsAtRestart{
-            "Before version 3.1.2, a restart of Patroni confirms the commits that wait for a replica. They are lost if another server was promoted meanwhile.",
-            "Antes de la versión 3.1.2, un reinicio de Patroni confirma las transacciones que esperan a una réplica. Se pierden si entretanto se promovió otro servidor."};
-    Settings& settings = entries_.settings;
-    const bool has_old_api =
-        std::ranges::any_of(files_, [](const File& file) { return file.has_key({"etcd."}); });
-    if (settings.product.version < Version{3, 0, 3} && !has_old_api)
-      settings.defects.push_back(say(kTakesKeyBack));
-    if (settings.product.version < Version{3, 1, 2} &&
-        (entries_.is_on("synchronous_mode") || entries_.value("synchronous_mode") == "quorum"))
-      settings.defects.push_back(say(kConfirmsAtRestart));
-  }
-
   void ignore(const std::string& key, const Origin& origin, const UserText& why, bool warns = false) {
     entries_.settings.no_effect.push_back({key, origin, "", why});
     if (warns) entries_.settings.warnings.add(warning_at(origin, why));
@@ -271,7 +261,9 @@ class PatroniReader {
       if (key.starts_with(kParameters)) key = lower_case(key);
       const PatroniLayer own = is_bootstrap ? kFromBootstrap : layer;
       const std::optional<MisplacedKey> misplaced = misplaced_patroni_key(key);
-      if (key.empty()) {
+      if (file.is_of_other_host) {
+        if (!one.is_replaced && !is_bootstrap) hosts_.add(key, one.text, origin, order);
+      } else if (key.empty()) {
         note_outside(one, origin);
       } else if (one.is_replaced || (has_live_values_ && own < kFromDynamic)) {
         entries_.put_overridden(key, {one.text, origin},
@@ -358,6 +350,8 @@ class PatroniReader {
     if (const auto* const strict = entries_.find("synchronous_mode_strict");
         entries_.is_on("synchronous_mode_strict") && !is_synchronous)
       ignore("synchronous_mode_strict", strict->origin, say(kNeedsOtherKey, mode));
+    if (switch_in(entries_.value(kCommitKey)) == false)
+      settings.add_doubtful(kCommitKey, entries_.find(kCommitKey)->origin, say(kUnflushed));
     if (const std::string commit = entries_.value(kCommitKey);
         !commit.empty() && !switch_in(commit) && commit != "local" && commit != "remote_write" &&
         commit != "remote_apply") {
@@ -376,6 +370,20 @@ class PatroniReader {
 };
 
 }  // namespace
+
+/// Sources: Patroni's pull request 2689, and the release notes of 3.1.2.
+std::vector<UserText> patroni_defects(const Version& version, PatroniUse use) {
+  constexpr Text kTakesKeyBack{
+      "Before version 3.0.3, a primary that was cut off with a member of etcd can take the leader key back. All writes since the failover are then lost, also in the synchronous mode.",
+      "Antes de la versión 3.0.3, un primario que quedó aislado con un miembro de etcd puede recuperar la clave de líder. Se pierden entonces todas las escrituras posteriores al relevo, también en modo síncrono."},
+      kConfirmsAtRestart{
+          "Before version 3.1.2, a restart of Patroni confirms the commits that wait for a replica. They are lost if another server was promoted meanwhile.",
+          "Antes de la versión 3.1.2, un reinicio de Patroni confirma las transacciones que esperan a una réplica. Se pierden si entretanto se promovió otro servidor."};
+  std::vector<UserText> defects;
+  if (version < Version{3, 0, 3} && use.uses_etcd3) defects.push_back(say(kTakesKeyBack));
+  if (version < Version{3, 1, 2} && use.is_synchronous) defects.push_back(say(kConfirmsAtRestart));
+  return defects;
+}
 
 bool has_patroni_section(const std::vector<YamlValue>& values) { return wrapping_of(values).has_value(); }
 

@@ -8,6 +8,7 @@
 #include "sim/base/say.hpp"
 #include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
+#include "sim/clusters/config/host_files.hpp"
 #include "sim/clusters/config/sources.hpp"
 
 namespace netsplit::config {
@@ -160,6 +161,12 @@ Settings settings_in(Sources sources, const SettingsRequest& request) {
   settings.files = std::move(sources.files);
   if (is_erlang) sources.manifests.kinds.clear();
   if (!is_database) settings.manifests = std::move(sources.manifests);
+  constexpr Text kOrderedPods{
+      "the runs start the pods together, as Parallel does. With OrderedReady, a cluster can wait for ever for its second pod",
+      "las ejecuciones arrancan los pods a la vez, como Parallel. Con OrderedReady, un clúster puede esperar para siempre a su segundo pod"};
+  if (const Manifests& all = settings.manifests;
+      all.stateful_set && !all.is_parallel && !is_erlang && settings.seed_nodes == 0)
+    settings.add_doubtful("podManagementPolicy", *all.stateful_set, say(kOrderedPods));
   settings.warnings.add(sources.warnings);
   for (const KeyNote& note : sources.unread)
     if (!is_database && !is_erlang) settings.add_unread(note.key, note.origin, note.remark);
@@ -174,18 +181,62 @@ Settings settings_in(Sources sources, const SettingsRequest& request) {
   return settings;
 }
 
+/// Whether two hosts' settings would get the same review.
+bool is_same_case(const Settings& a, const Settings& b) {
+  return a.parameters == b.parameters && a.defects.size() == b.defects.size() &&
+         a.unsupported.has_value() == b.unsupported.has_value() && a.warnings.count() == b.warnings.count() &&
+         a.admitted_servers.has_value() == b.admitted_servers.has_value() &&
+         std::ranges::is_permutation(a.unread, b.unread, {}, &UnreadNote::part, &UnreadNote::part);
+}
+
+/// One for each host whose file differs from the earlier ones, and at least one.
+std::vector<Settings> settings_of_hosts(Sources sources, const SettingsRequest& request) {
+  constexpr Text kHostsDiffer{
+      "the hosts' files have different settings, so each gets a review of its own",
+      "los archivos de las máquinas tienen ajustes distintos, así que cada uno tiene su propia revisión"},
+      kHostsDifferHint{"any host can become the primary: give all the same settings",
+                       "cualquier máquina puede pasar a ser el primario: ponga los mismos ajustes en todas"};
+  std::vector<Settings> all;
+  for (HostFiles& host : files_by_host(sources.databases)) {
+    sources.databases = std::move(host.files);
+    Settings settings = settings_in(sources, request);
+    settings.host_files = std::move(host.chosen);
+    if (std::ranges::none_of(all, [&](const Settings& known) { return is_same_case(known, settings); }))
+      all.push_back(std::move(settings));
+  }
+  if (all.size() == 1) all.front().host_files.clear();
+  else if (std::ranges::any_of(all,
+                               [&](const Settings& one) { return one.parameters != all.front().parameters; }))
+    all.front().warnings.add(warning_at({all.back().host_files}, say(kHostsDiffer), say(kHostsDifferHint)));
+  return all;
+}
+
 }  // namespace
 
 Settings read_settings(const SettingsRequest& request) {
   const Sources sources = load_sources(request);
-  Settings settings = settings_in(sources, request);
-  if (!request.reads_each_primary || !request.primary.empty()) return settings;
+  if (!request.reads_databases) return settings_in(sources, request);
+  std::vector<Settings> all = settings_of_hosts(sources, request);
   SettingsRequest other = request;
-  for (const std::string& name : settings.other_primaries) {
+  for (const std::string& name :
+       request.primary.empty() ? all.front().other_primaries : std::vector<std::string>{}) {
     other.primary = name;
-    settings.of_other_primaries.push_back(settings_in(sources, other));
+    all.append_range(settings_of_hosts(sources, other));
   }
-  return settings;
+  Settings first = std::move(all.front());
+  first.others.assign(std::make_move_iterator(all.begin() + 1), std::make_move_iterator(all.end()));
+  return first;
+}
+
+void require_includes(const Settings& settings, const FieldNames& names) {
+  constexpr Text kNeedsInclude{"a review needs each included file",
+                               "una revisión necesita todos los archivos incluidos"},
+      kNeedsIncludeHint{"provide this one. If your cluster runs without it too, {}",
+                        "aporte este. Si su clúster también funciona sin él, {}"};
+  const auto missing = std::ranges::find(settings.unread, UnreadNote::Part{kIncludeKey}, &UnreadNote::part);
+  if (missing != settings.unread.end())
+    refuse_at(missing->origin, say(kNeedsInclude),
+              say(kNeedsIncludeHint, names.instruction(Field::harmless, kIncludeKey)));
 }
 
 void require_supported(const Settings& settings) {

@@ -63,6 +63,9 @@ struct WholeFile {
   friend bool operator==(WholeFile, WholeFile) = default;
 };
 
+/// Stands in UnreadNote for an include that was not read.
+inline constexpr const char* kIncludeKey = "include";
+
 /// A part of the files that can change the result, and that the runs leave out.
 struct UnreadNote {
   /// A key as in KeyNote, or the file of `origin`.
@@ -97,6 +100,12 @@ struct Manifests {
   std::set<std::string> kinds{};
   /// 0 stands for a value that is no number.
   std::set<std::size_t> replicas{};
+  /// The line that makes a workload a StatefulSet. Only one with podManagementPolicy: Parallel starts its
+  /// pods together.
+  std::optional<Origin> stateful_set{};
+  bool is_parallel = false;
+  /// A line with `replicas`, and one with an autoscaler's `maxReplicas`.
+  std::optional<Origin> size_line{}, autoscaler{};
 
   /// Empty unless they agree on the size of a cluster.
   std::optional<std::size_t> size() const {
@@ -150,10 +159,13 @@ struct Settings {
   Layout layout{};
   /// Patroni's REST API has an allowlist, and the files show only for so many servers that it admits them.
   std::optional<Count> admitted_servers{};
-  /// Sentinel's names for the primaries that the review leaves out.
+  /// Sentinel's names for its other primaries.
   std::vector<std::string> other_primaries{};
-  /// Their settings, if the request has asked for them.
-  std::vector<Settings> of_other_primaries{};
+  /// The files of the hosts whose settings these are, if the hosts' files differ. Otherwise empty.
+  std::string host_files{};
+  /// The settings of the other primaries, and of the hosts whose files differ. A pass needs all of them. They
+  /// have no `others` themselves.
+  std::vector<Settings> others{};
   /// The defects of this version that lose confirmed writes with these settings. The model lacks them.
   std::vector<UserText> defects{};
   /// Empty for a database.
@@ -183,10 +195,8 @@ struct SettingsRequest {
   /// Without it, the files of databases count as files without cluster settings.
   bool reads_databases = false;
   FieldNames names{};
-  /// Sentinel's name for the primary to review. Empty for the first one.
+  /// Sentinel's name for the primary to review. Empty for all.
   std::string primary{};
-  /// Without `primary`, it also fills Settings::of_other_primaries.
-  bool reads_each_primary = false;
 };
 
 /// False for a very long or odd key, which may be a part of a password.
@@ -196,6 +206,8 @@ bool is_plain_key(std::string_view key);
 Settings read_settings(const SettingsRequest& request);
 /// Throws BadInput if `unsupported` is set.
 void require_supported(const Settings& settings);
+/// Throws BadInput if an include was not read, unless the user has declared that harmless.
+void require_includes(const Settings& settings, const FieldNames& names);
 
 /// The two readers behind read_settings().
 Settings akka_settings(const std::vector<SourceFile>& files, const SettingsRequest& request,

@@ -1,6 +1,7 @@
 #include "sim/clusters/config/settings_text.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
@@ -142,13 +143,23 @@ Json modelled_values(const Settings& settings) {
   if (settings.admitted_servers) values.add("admitted", fmt::to_string(settings.admitted_servers->number));
   if (!settings.layout.hosts.empty()) values.add("hosts", hosts_text(settings.layout.hosts));
   if (settings.layout.is_comparable) values.add("comparable", true);
-  if (!settings.other_primaries.empty()) values.add("other-primaries", true);
+  if (!settings.other_primaries.empty()) values.add("has-other-primaries", true);
+  if (settings.product.family == Family::patroni && settings.defects.empty()) values.add("no-defects", true);
+  // A link has no paths.
+  if (!settings.host_files.empty())
+    values.add("host-files", std::filesystem::path(settings.host_files).filename().string());
+  for (const Settings& other : settings.others) values["others"].push(modelled_values(other));
+  if (!settings.server_port.empty()) values.add("server-port", settings.server_port);
+  if (!settings.sentinel_port.empty()) values.add("sentinel-port", settings.sentinel_port);
   if (settings.is_complete) values.add("complete", true);
   return values;
 }
 
 Settings settings_from_values(const Json& values) {
   constexpr Text kOfLink{"modelled values", "valores modelados"},
+      kOnlyFirstPrimary{
+          "this link lacks the sentinels' other primaries. Review the files again",
+          "a este enlace le faltan los demás primarios de los centinelas. Vuelva a revisar los archivos"},
       kPartialLink{"the files behind this link gave warnings, or had settings that are not modelled",
                    "los archivos de este enlace dieron avisos o tenían ajustes sin modelar"};
   const auto texts = [](const Json* object) {
@@ -178,7 +189,21 @@ Settings settings_from_values(const Json& values) {
   if (const auto number = parse_number<std::size_t>(top["admitted"]))
     settings.admitted_servers = {*number, {kAllowlistKey, {"URL"}}};
   settings.layout = {hosts_in(top["hosts"]).value_or(Hosts{}), values.find("comparable") != nullptr, {"URL"}};
-  if (values.find("other-primaries") != nullptr) settings.other_primaries = {"…"};
+  // The links of 0.5.0 have only the first primary.
+  if (values.find("other-primaries") != nullptr) settings.add_unread("…", {"URL"}, say(kOnlyFirstPrimary));
+  if (values.find("has-other-primaries") != nullptr) settings.other_primaries = {"…"};
+  settings.host_files = top["host-files"];
+  if (settings.product.family == Family::patroni && values.find("no-defects") == nullptr)
+    settings.defects =
+        patroni_defects(settings.product.version,
+                        {.is_synchronous = settings.parameters.values.contains("patroni.synchronous-mode")});
+  for (const auto& [key, port] :
+       {std::pair("server-port", &settings.server_port), std::pair("sentinel-port", &settings.sentinel_port)})
+    if (const auto number = parse_number<std::uint16_t>(top[key])) *port = fmt::to_string(*number);
+  if (const Json* const others = values.find("others"); others != nullptr && others->is_array())
+    for (const Json& other : others->items())
+      if (other.is_object() && other.find("others") == nullptr)
+        settings.others.push_back(settings_from_values(other));
   settings.is_complete = values.find("complete") != nullptr;
   return settings;
 }

@@ -193,6 +193,7 @@ class SourceLoader {
       refuse_at({spring_file_}, say(kIsSpring), say(kWriteHocon));
     put_included_last(sources_.hocon);
     sources_.hocon.insert(sources_.hocon.begin(), flags_.begin(), flags_.end());
+    if (unsized_workloads_ > 0) sources_.manifests.replicas.insert(0);
     return std::move(sources_);
   }
 
@@ -303,7 +304,7 @@ class SourceLoader {
     UserText names;
     for (const YamlValue& value : read_yaml(file)) {
       if (!value.is_copy) refuse_unread(value, file.path);
-      note_workload(value);
+      note_workload(file, value);
       if (value.path.starts_with(".spring.")) spring_file_ = file.path;
       if (const UserText name = add_value(value, file);
           !name.empty() && !std::ranges::contains(found, value.key)) {
@@ -316,13 +317,20 @@ class SourceLoader {
         kFormatNames[static_cast<std::size_t>(spring_file_ == file.path ? Format::spring : Format::yaml)]);
   }
 
-  void note_workload(const YamlValue& value) {
+  void note_workload(const SourceFile& file, const YamlValue& value) {
     Manifests& manifests = sources_.manifests;
     std::string_view path = value.path;
     // `kubectl get -o yaml` prints a list.
     if (path.starts_with(".items.")) path.remove_prefix(std::string_view(".items").size());
-    if (path == ".kind" && (value.text == "Deployment" || value.text == "StatefulSet"))
+    if (path == ".kind" && (value.text == "Deployment" || value.text == "StatefulSet")) {
       manifests.kinds.insert(value.text);
+      ++unsized_workloads_;
+    }
+    if (path == ".spec.replicas") --unsized_workloads_;
+    if (path == ".kind" && value.text == "StatefulSet") manifests.stateful_set = {file.path, value.line};
+    if (path == ".spec.podManagementPolicy") manifests.is_parallel = value.text == "Parallel";
+    if (path == ".spec.maxReplicas") manifests.autoscaler = {file.path, value.line};
+    if (path == ".spec.replicas") manifests.size_line = {file.path, value.line};
     if (path == ".spec.replicas")
       manifests.replicas.insert(parse_number<std::size_t>(value.text).value_or(0));
   }
@@ -395,6 +403,8 @@ class SourceLoader {
 
   const SettingsRequest& request_;
   Sources sources_;
+  /// The workloads so far, less their lines with `replicas`.
+  int unsized_workloads_ = 0;
   std::vector<SourceFile> flags_;
   std::string spring_file_;
   Values variables_;

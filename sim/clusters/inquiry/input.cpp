@@ -80,6 +80,14 @@ std::vector<std::string> settings_files(const std::vector<std::string>& paths, b
   return all;
 }
 
+/// Each once. The order of the hosts' files decides which of them is combined with which.
+std::vector<config::Parameters> all_parameters(const config::Settings& settings) {
+  std::vector<config::Parameters> all{settings.parameters};
+  for (const config::Settings& other : settings.others)
+    if (!std::ranges::contains(all, other.parameters)) all.push_back(other.parameters);
+  return all;
+}
+
 /// A folder does not say which of its files overrides the others. So the result must not depend on their
 /// order.
 config::Settings reviewed_settings(const std::vector<std::string>& paths, config::SettingsRequest reader) {
@@ -89,7 +97,7 @@ config::Settings reviewed_settings(const std::vector<std::string>& paths, config
   const std::vector<std::string> in_order = std::exchange(reader.paths, settings_files(paths, true));
   // Standard input can be read only once.
   if (reader.paths == in_order || std::ranges::contains(paths, "-") ||
-      config::read_settings(reader).parameters == settings.parameters)
+      std::ranges::is_permutation(all_parameters(config::read_settings(reader)), all_parameters(settings)))
     return settings;
   const config::Origin folder{
       *std::ranges::find_if(paths, [](const std::string& word) { return is_folder(example_path(word)); })};
@@ -99,6 +107,17 @@ config::Settings reviewed_settings(const std::vector<std::string>& paths, config
 }
 
 }  // namespace
+
+Problems Input::warnings() const {
+  if (!settings) return {};
+  Problems all = settings->warnings;
+  for (const config::Settings& other : settings->others)
+    for (const Problem& warning : other.warnings.sorted()) {
+      const auto line = [](const Problem& problem) { return problem.to_text(Language::english); };
+      if (!std::ranges::contains(all.sorted(), line(warning), line)) all.add(warning);
+    }
+  return all;
+}
 
 Job job_for(const std::vector<std::string>& paths) {
   return std::ranges::all_of(paths, is_for_review) ? Job::review : Job::replay;

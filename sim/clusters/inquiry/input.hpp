@@ -24,8 +24,8 @@ struct Input {
   /// Only for a replay.
   logs::LogFiles logs{};
 
-  /// Those of the settings.
-  Problems warnings() const { return settings ? settings->warnings : Problems{}; }
+  /// Those of all settings, each once.
+  Problems warnings() const;
 };
 
 /// A review, if the paths are settings files, or folders with such files and no log. Otherwise a replay.

@@ -4,6 +4,7 @@
 
 #include "sim/base/comma_list.hpp"
 #include "sim/base/invariant.hpp"
+#include "sim/base/say.hpp"
 #include "sim/clusters/incident/page/page.hpp"
 
 namespace netsplit::inquiry {
@@ -22,6 +23,25 @@ review::ReviewOptions options_for(const Means& means, bool is_exhaustive) {
 std::vector<std::string> keys_in(std::string_view list) {
   const std::vector<std::string_view> parts = split_at_commas(list);
   return {parts.begin(), parts.end()};
+}
+
+/// A review of another size than the manifests' says nothing about their cluster.
+void doubt_size(config::Settings& settings, const advice::ClusterRequest& request) {
+  constexpr Text kOtherSize{"the manifest has {} replicas, but the runs have another size",
+                            "el manifiesto tiene {} réplicas, pero las ejecuciones tienen otro tamaño"};
+  constexpr Text kScaled{
+      "an autoscaler changes the number of members. Review its least and its greatest size",
+      "un autoscaler cambia el número de miembros. Revise su tamaño mínimo y el máximo"};
+  constexpr Text kSeveralSizes{
+      "the files have workloads of different sizes. Name only the manifest of the members",
+      "los archivos tienen cargas de trabajo de distintos tamaños. Indique solo el manifiesto de los miembros"};
+  const config::Manifests& manifests = settings.manifests;
+  if (manifests.autoscaler) settings.add_doubtful("maxReplicas", *manifests.autoscaler, say(kScaled));
+  else if (manifests.replicas.size() > 1 && manifests.size_line)
+    settings.add_doubtful("replicas", *manifests.size_line, say(kSeveralSizes));
+  else if (manifests.size() && manifests.size_line && request.nodes &&
+           (request.nodes->least > *manifests.size() || request.nodes->most < *manifests.size()))
+    settings.add_doubtful("replicas", *manifests.size_line, say(kOtherSize, *manifests.size()));
 }
 
 template <class Page>
@@ -89,9 +109,35 @@ void Inquiry::begin_comparison(const LoadedPrograms& programs) {
 
 void Inquiry::begin_review(const LoadedPrograms& programs) {
   config::Settings& settings = input_.settings.value();
-  config::require_supported(settings);
-  settings.declare_harmless(request_.harmless);
+  const auto admit = [&](config::Settings& one) {
+    config::require_supported(one);
+    doubt_size(one, request_.cluster);
+    one.declare_harmless(request_.harmless);
+    config::require_includes(one, request_.cluster.names);
+  };
+  admit(settings);
+  std::ranges::for_each(settings.others, admit);
+  programs_ = programs;
   pending_ = review::begin_review(settings, request_.cluster, programs, registry_, options_);
+}
+
+bool Inquiry::has_early_verdict() const {
+  const auto& settings = input_.settings;
+  return !settings || (settings->unread.empty() && settings->defects.empty() && settings->others.empty());
+}
+
+void Inquiry::finish_reviews() {
+  std::vector<review::Review> all{pending_.finish()};
+  std::uint64_t earlier = all.front().runs;
+  review::ReviewOptions options = options_;
+  options.progress = [&](std::uint64_t runs) { options_.progress(earlier + runs); };
+  for (const config::Settings& other : input_.settings.value().others) {
+    all.push_back(review::begin_review(other, request_.cluster, programs_, registry_, options).finish());
+    earlier += all.back().runs;
+  }
+  std::ranges::stable_sort(
+      all, {}, [](const review::Review& one) { return std::pair(one.is_safe(), !one.has_unsafe_fault()); });
+  reviews_ = std::move(all);
 }
 
 void Inquiry::finish_replay() {
@@ -112,7 +158,7 @@ void Inquiry::finish_replay() {
 
 bool Inquiry::finish() try {
   if (input_.job == Job::compare) review::finish_search(*pending_.search, options_);
-  if (input_.job == Job::review && !review_) review_ = pending_.finish();
+  if (input_.job == Job::review && reviews_.empty()) finish_reviews();
   if (input_.job == Job::replay && !replay_) finish_replay();
   return true;
 } catch (const Cancelled&) {
@@ -120,9 +166,15 @@ bool Inquiry::finish() try {
 }
 
 advice::Page Inquiry::advice_page(const PageUse& use) const {
-  INVARIANT(review_ || prepared_ != nullptr, "the inquiry has finished, and is no replay");
-  advice::Page page = review_ ? page_of(*review_, use.program, use.language)
-                              : page_of(pending_.search->advice(), *prepared_, use.program, use.language);
+  INVARIANT(!reviews_.empty() || prepared_ != nullptr, "the inquiry has finished, and is no replay");
+  advice::Page page = !reviews_.empty()
+                          ? page_of(reviews_.front(), use.program, use.language)
+                          : page_of(pending_.search->advice(), *prepared_, use.program, use.language);
+  for (std::size_t r = 1; r < reviews_.size(); ++r) {
+    std::string& verdict = page.leads.emplace_back();
+    for (const advice::Page::Span& span : page_of(reviews_[r], use.program, use.language).verdict)
+      verdict += span.text;
+  }
   if (!use.link_to) return page;
   page.watch.clear();
   for (advice::Page::MatrixGroup& group : page.matrix)
@@ -158,8 +210,8 @@ std::vector<ShownRun> Inquiry::runs(Language language) const {
       all.push_back({.says = one.text.in(language), .tree = one.scenario});
     return all;
   }
-  if (review_) {
-    for (const review::Risk& risk : review_->risks)
+  if (!reviews_.empty()) {
+    for (const review::Risk& risk : reviews_.front().risks)
       all.push_back({risk.says.in(language), risk.scenario, risk.overrides, {}, !risk.is_hunted});
     return all;
   }

@@ -81,13 +81,17 @@ class Inquiry {
 
   /// The caller may make its runs before finish(). Null if there is none.
   advice::Search* search() const { return pending_.search.get(); }
+  /// Whether the first advice of search() is the verdict, so that a front end may show it early.
+  bool has_early_verdict() const;
   /// Makes the remaining runs. Returns false if the front end has cancelled them. Throws BadInput.
   bool finish();
 
   // The functions from here on require a finished inquiry.
 
-  /// Each is null for the other jobs.
-  const review::Review* review() const { return review_ ? &*review_ : nullptr; }
+  /// One for each primary, and for each host whose file differs. Those that are not safe come first, and the
+  /// page shows the first. Empty for the other jobs.
+  const std::vector<review::Review>& reviews() const { return reviews_; }
+  /// Null for the other jobs.
   const incident::Replay* replay() const { return replay_ ? &*replay_ : nullptr; }
 
   /// A file that opens without a network.
@@ -101,6 +105,7 @@ class Inquiry {
  private:
   void begin_comparison(const LoadedPrograms& programs);
   void begin_review(const LoadedPrograms& programs);
+  void finish_reviews();
   void finish_replay();
   advice::Page advice_page(const PageUse& use) const;
 
@@ -113,7 +118,8 @@ class Inquiry {
   const batch::Prepared* prepared_ = nullptr;
   std::optional<batch::Prepared> own_plan_;
   review::PendingReview pending_;
-  std::optional<review::Review> review_;
+  LoadedPrograms programs_;
+  std::vector<review::Review> reviews_;
   std::optional<incident::Replay> replay_;
 };
 

@@ -19,11 +19,6 @@ namespace netsplit::review {
 namespace {
 
 constexpr Text kLeftOut{"Not tested: {}", "Sin probar: {}"};
-constexpr Text kOnePrimary{"This review covers only the primary {}. ",
-                           "Esta revisión solo abarca el primario {}. "},
-    kOtherPrimary{"The sentinels also monitor {}", "Los centinelas también vigilan {}"},
-    kReviewOther{"{}. To review another primary, {}.", "{}. Para revisar otro primario, {}."},
-    kMoveOther{"move its line sentinel monitor to the top", "suba al principio su línea sentinel monitor"};
 constexpr Text kManualFailover{"Failover is manual: repmgr promotes no replica by itself. ",
                                "El relevo es manual: repmgr no promueve ninguna réplica por sí solo. "};
 constexpr Text kDeniedFailsafe{
@@ -124,14 +119,6 @@ void add_facts_of_files(const advice::ClusterRequest& request, const advice::Clu
                                  advice::subject_of(cluster.system).arbiters(),
                                  config::place_text(settings.layout.origin)));
     if (most->servers > 0) review.remarks.push_back(say(kPrimaryIsThere));
-  }
-  if (const std::vector<std::string>& others = settings.other_primaries; !others.empty()) {
-    review.scope = say(kOnePrimary, shown(settings.root));
-    review.remarks.push_back(say(
-        kReviewOther, say(kOtherPrimary, printable(cut_short(fmt::to_string(fmt::join(others, ", ")), 60))),
-        names.has(config::Field::primary)
-            ? names.instruction(config::Field::primary, printable(others.front()))
-            : say(kMoveOther)));
   }
   review.facts = review.remarks;
 }

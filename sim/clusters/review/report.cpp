@@ -292,6 +292,14 @@ std::string review_text(const Review& review, const std::string& program, bool h
   return answer + page.text();
 }
 
+UserText Review::subject() const {
+  constexpr Text kOfPrimary{"Primary {}", "Primario {}"}, kOfHost{"With {}", "Con {}"},
+      kOfBoth{"Primary {}, with {}", "Primario {}, con {}"};
+  const std::string files = printable(settings.host_files), primary = printable(settings.root);
+  if (settings.other_primaries.empty()) return files.empty() ? UserText{} : say(kOfHost, files);
+  return files.empty() ? say(kOfPrimary, primary) : say(kOfBoth, primary, files);
+}
+
 advice::Page page_of(const Review& review, const std::string& program, Language language) {
   const config::Settings& settings = review.settings;
   advice::Page page = examined_page(review, program, language);
@@ -304,6 +312,8 @@ advice::Page page_of(const Review& review, const std::string& program, Language 
     qualify_verdict(format(language, kDefectiveVersion), config::texts_in(settings.defects, language),
                     format(language, kWithoutDefects), page);
   if (!review.scope.empty()) page.verdict.insert(page.verdict.begin(), {review.scope.in(language)});
+  if (const UserText subject = review.subject(); !subject.empty())
+    page.verdict.insert(page.verdict.begin(), {subject.in(language) + ": "});
   std::vector<std::string> files;
   files.reserve(settings.files.size());
   for (const config::FileNote& file : settings.files)

@@ -93,6 +93,9 @@ struct Review {
   bool lacks_verdict() const {
     return finding > Finding::safe && !(only_lists_risks && settings.unread.empty());
   }
+  /// "Primary orders, redis-2.conf". Empty if the files describe one primary, with the same settings on all
+  /// hosts.
+  UserText subject() const;
   /// The one condition for exit code 0.
   bool is_safe() const {
     return (finding == Finding::safe || only_lists_risks) && settings.unread.empty() && !has_other_flaw;

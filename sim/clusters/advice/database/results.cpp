@@ -346,23 +346,14 @@ std::vector<UserText> Database::untested(const Advice& advice) const {
           "El appendfsync everysec que Redis usa por defecto. Las ejecuciones escriben cada cambio en el disco de inmediato. Una máquina real que cae puede perder cerca de un segundo más."},
       kCancelled{
           "A commit that its client cancels while it waits for a replica. Others can read it, and a failover can lose it.",
-          "Una transacción que su cliente cancela mientras espera a una réplica. Otros pueden leerla, y un relevo puede perderla."},
-      kOldRestart{
-          "A restart of Patroni beside a running primary. Before version 3.1.2, that confirms the commits that wait for a replica. If another server was promoted meanwhile, they are lost.",
-          "Un reinicio de Patroni junto a un primario en marcha. Antes de la versión 3.1.2, eso confirma las transacciones que esperan a una réplica. Si entretanto se promovió otro servidor, se pierden."},
-      kOldRenewal{
-          "The end of a cut that has isolated the primary with a member of etcd. Before version 3.0.3, Patroni with etcd3 can then take the leader key back. All writes since the failover are lost, also in the synchronous mode.",
-          "El final de un corte que ha aislado al primario junto con un miembro de etcd. Antes de la versión 3.0.3, Patroni con etcd3 puede recuperar entonces la clave de líder. Se pierden todas las escrituras posteriores al relevo, también en modo síncrono."};
-  // The versions that correct these defects. Sources: pull request 2689, and the release notes of 3.1.2.
-  constexpr std::pair<config::Version, Text> kDefects[] = {{{3, 0, 3}, kOldRenewal},
-                                                           {{3, 1, 2}, kOldRestart}};
+          "Una transacción que su cliente cancela mientras espera a una réplica. Otros pueden leerla, y un relevo puede perderla."};
   std::vector<UserText> lines{say(kProxies), say(kLoad)};
   if (advice.study.system == kRedis) lines.push_back(say(kEverySecond));
   if (advice.study.system == kPostgres) lines.push_back(say(kCancelled));
   if (advice.study.product.empty()) return lines;
-  for (const auto& [corrected, defect] : kDefects)
-    if (config::read_product(advice.study.product).is_before(config::Family::patroni, corrected))
-      lines.push_back(say(defect));
+  if (const config::Product product = config::read_product(advice.study.product);
+      product.family == config::Family::patroni)
+    lines.append_range(config::patroni_defects(product.version));
   return lines;
 }
 
