@@ -24,7 +24,7 @@ class OutputError : public std::runtime_error {
   UserText message_;
 };
 
-/// Who may read a file: whoever the umask or the replaced file allows, or only its owner.
+/// The permissions of a new file: the usual ones of the umask or the replaced file, or only the owner's.
 enum class Readers : std::uint8_t { usual, owner };
 
 class OutputFile {

@@ -154,6 +154,32 @@ class Forty(Assignment):
         self.netsplit(*assign)
         self.assertEqual(os.listdir(self.home / "sheets"), ["01-ana-ruiz-gil.json"])
 
+    def test_a_hand_in_keeps_its_answers_on_a_second_computer(self):
+        self.assign("1..2", ["Ana"])
+        file = self.hand_in(0, self.answers(0))
+        filled = rows_of(file)
+        self.assertIn("it crashed", [row[4] for row in filled])
+        self.netsplit("course", COURSE, "--assignment", self.sheets[0], "--answers", file, student=1)
+        self.assertEqual([row[4] for row in rows_of(file)], [row[4] for row in filled])
+
+    def test_only_the_teacher_can_read_the_key_and_the_marks(self):
+        self.addCleanup(os.umask, os.umask(0o022))
+        self.assign("1..2", ["Ana"])
+        self.hand_in(0, self.answers(0))
+        self.netsplit("grade", "answers")
+        self.assertEqual([(self.home / name).stat().st_mode & 0o777 for name in ("key.json", "marks.csv")], [0o600] * 2)
+
+    def test_edited_marks_are_replaced_only_by_force(self):
+        self.assign("1..2", ["Ana"])
+        self.hand_in(0, self.answers(0))
+        self.netsplit("grade", "answers")
+        self.netsplit("grade", "answers")
+        edited = (self.home / "marks.csv").read_bytes() + b"after appeal"
+        (self.home / "marks.csv").write_bytes(edited)
+        self.assertIn("was edited", self.netsplit("grade", "answers", code=2))
+        self.assertEqual((self.home / "marks.csv").read_bytes(), edited)
+        self.netsplit("grade", "answers", "--force")
+
     def test_a_late_student_changes_no_other_sheet(self):
         self.assign("1", ["Ana"])
         before = self.sheets[0].read_text()

@@ -164,6 +164,15 @@ class Folders(Case):
         self.assertRegex(broken, r"MyRaft\.java:\d+: ")
         self.assertRegex((self.home / "in-marks/marks.html").read_text(), r"MyRaft\.java:\d+: ")
 
+    def test_a_second_lab_leaves_the_marks_of_the_first(self):
+        self.write({"my_cart.py": RIGHT, "my_broadcast.py": "def ("}, "in/ana")
+        self.grade("in")
+        first = {path: path.read_bytes() for path in (self.home / "in-marks").rglob("*") if path.is_file()}
+        self.netsplit("grade", "in", "--lab", "broadcast", *([] if HAS_BWRAP else ["--no-sandbox"]))
+        self.assertEqual({path: path.read_bytes() for path in first}, first)
+        tables = sorted(self.home.glob("**/marks.csv"))
+        self.assertEqual([path.stat().st_mode & 0o777 for path in tables], [0o600] * 2)
+
     def test_one_repository_serves_the_whole_term(self):
         skeleton = (ROOT / "sim/programs/labs/cart/my_cart.py").read_text()
         others = {"my_broadcast.py": solution("broadcast"), "my_tsae.py": "def ("}

@@ -119,6 +119,11 @@ class OwnLab(Lab):
 
 
 class Feedback(Lab):
+    def test_a_log_that_the_check_cannot_read_earns_nothing(self):
+        hidden = below("snapshots").replace("self.log.append([self.term, command])", "self.log.append([self.term, command, 0])")
+        self.assertNotEqual(hidden, below("snapshots"))
+        self.assertIn("log", self.check(1, "snapshots", solution("snapshots"), "--stage", "4", below=hidden))
+
     def test_a_reduced_run_repeats_and_a_solution_passes_it(self):
         for lab, (*_, mistake) in LABS.items():
             with self.subTest(lab=lab):

@@ -6,6 +6,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/shell_word.hpp"
+#include "sim/cli/course/marks_folder.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/grading/lab_marks.hpp"
 #include "sim/grading/tables.hpp"
@@ -70,8 +71,9 @@ std::vector<std::string> write_marks(const grading::Marks& all,
   const auto write = [&](const char* name, const std::string& text) {
     write_file(paths.emplace_back((folder / name).string()), text, Readers::owner);
   };
-  write("marks.html", grading::marks_page(all, language, worksheet.has_value()));
-  write("marks.csv", grading::marks_csv(all, language));
+  const std::string table = grading::marks_csv(all, language);
+  write("marks.html", grading::marks_page(all, language, worksheet.has_value()) + seal_of_marks(table));
+  write("marks.csv", table);
   if (worksheet) write("moodle.csv", worksheet->text());
   return paths;
 }

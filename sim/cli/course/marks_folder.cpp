@@ -1,8 +1,11 @@
 #include "sim/cli/course/marks_folder.hpp"
 
+#include <fmt/format.h>
+
 #include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/escape.hpp"
+#include "sim/base/fingerprint.hpp"
 #include "sim/base/read_file.hpp"
 #include "sim/base/say.hpp"
 #include "sim/cli/shell/output_paths.hpp"
@@ -11,6 +14,12 @@
 namespace netsplit::cli {
 namespace {
 
+constexpr std::string_view kSealBegin = "<!-- marks.csv: ";
+constexpr Text kEditedMarks{"this table was edited after netsplit wrote it",
+                            "esta tabla se editó después de que netsplit la escribiera"};
+constexpr Text kEditedMarksHint{
+    "rename it to keep your changes, or add --force to replace it",
+    "cámbiele el nombre para conservar sus cambios, o añada --force para sustituirla"};
 constexpr Text kOtherMarks{"this folder has the marks of {}", "esta carpeta tiene las calificaciones de {}"};
 constexpr Text kOtherMarksHint{"name another folder with -o, or add --force to replace them",
                                "indique otra carpeta con -o, o añada --force para sustituirlas"};
@@ -58,7 +67,16 @@ void check_marks_folder(const Arguments& arguments, const std::filesystem::path&
   check_replaceable(arguments, "--output", path("marks.html"), has_page);
   check_replaceable(arguments, "--output", path("marks.csv"),
                     is_own_file(path("marks.csv"), FileKind::marks_table));
+  if (const std::string page = read_file(path("marks.html")).value_or("");
+      page.contains(kSealBegin) && !is_free_path(path("marks.csv")) &&
+      !page.contains(seal_of_marks(read_file(path("marks.csv")).value_or(""))) &&
+      !arguments.has(kForceFlag.name))
+    throw BadInput(printable(path("marks.csv")), say(kEditedMarks), say(kEditedMarksHint));
   if (arguments.has("--moodle")) check_replaceable(arguments, "--output", path("moodle.csv"), has_page);
+}
+
+std::string seal_of_marks(std::string_view table) {
+  return fmt::format("{}{:016x} -->\n", kSealBegin, hash_name(table));
 }
 
 void name_lab_of_folder(const std::filesystem::path& folder, const std::string& lab) {

@@ -16,6 +16,9 @@ std::filesystem::path usual_marks_folder(const std::string& place, const std::st
 void check_marks_folder(const Arguments& arguments, const std::filesystem::path& folder,
                         const std::string& name);
 
+/// The last line of marks.html. It has the hash of marks.csv, so that a later run notices an edit.
+std::string seal_of_marks(std::string_view table);
+
 /// Records the lab in the folder, which must exist.
 void name_lab_of_folder(const std::filesystem::path& folder, const std::string& lab);
 
