@@ -106,6 +106,8 @@ struct HistoryMetric {
   Unit unit = Unit::none;
   /// Its words in a result, as in Total::amount. For a flag: the words for a history that fails it.
   Text amount{};
+  /// The position of the kind's operation that it judges. Without a successful one, it has tested nothing.
+  std::optional<std::uint8_t> judges{};
 };
 
 /// The type of what an operation carries. Flags and quantities are numbers too.

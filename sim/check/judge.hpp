@@ -221,8 +221,8 @@ class Judge {
   Witness witness_of(std::size_t watch, const Scene& scene, EventId event, NodeId touched) const;
   void close(std::size_t e, SimTime at, const World* world);
   void find_undercounts(std::size_t e, const World& world);
-  void judge_in_the_end(std::size_t e, SimTime end);
-  FaultId without_effect(const Expectation& expectation, SimTime closed) const;
+  void judge_in_the_end(std::size_t e, const World& world, SimTime end);
+  FaultId without_effect(std::size_t e, const World& world, SimTime closed) const;
   void mark_dirty(std::size_t watch);
   Truth look_anew(std::size_t watch, const Scene& scene);
   Truth truth_of(std::size_t watch, const Scene& scene);

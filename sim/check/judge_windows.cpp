@@ -204,12 +204,12 @@ void Judge::finish(const World& world, SimTime end) {
     const bool to_the_end = !plan_->expectations[e].window.ends_before_the_run();
     if (s.phase == Phase::open && to_the_end && end >= plan_->end) close(e, end, &world);
     find_undercounts(e, world);
-    judge_in_the_end(e, end);
+    judge_in_the_end(e, world, end);
     judgements_.push_back(s.judgement);
   }
 }
 
-void Judge::judge_in_the_end(std::size_t e, SimTime end) {
+void Judge::judge_in_the_end(std::size_t e, const World& world, SimTime end) {
   State& s = states_[e];
   Judgement& j = s.judgement;
   const Expectation& expectation = plan_->expectations[e];
@@ -227,7 +227,7 @@ void Judge::judge_in_the_end(std::size_t e, SimTime end) {
   if (j.verdict != Verdict::not_reached && !(has_failed && is_violation_whatever_faults_did(expectation))) {
     const SimTime closed = s.phase == Phase::closed ? s.closed : end;
     // A fault that begins after a failure cannot take it back.
-    j.fault = without_effect(expectation, has_failed && expectation.despite.empty() ? *j.decided : closed);
+    j.fault = without_effect(e, world, has_failed && expectation.despite.empty() ? *j.decided : closed);
     if (j.fault != kNoFault) {
       j.verdict = Verdict::not_reached;
       j.unreached = Unreached::fault_without_effect;
@@ -244,14 +244,16 @@ void Judge::judge_in_the_end(std::size_t e, SimTime end) {
 }
 
 /// The first fault that this expectation is to stand up to and that did nothing, or kNoFault.
-FaultId Judge::without_effect(const Expectation& expectation, SimTime closed) const {
+FaultId Judge::without_effect(std::size_t e, const World& world, SimTime closed) const {
+  const Expectation& expectation = plan_->expectations[e];
   if (expectation.whatever_faults_did) return kNoFault;
   for (const FaultId fault : expectation.despite)
     if (fault.index() >= faults_.size() || faults_[fault.index()].first_effect > closed) return fault;
   if (!expectation.despite.empty()) return kNoFault;
   for (std::size_t f = 0; f < faults_.size(); ++f) {
     const bool began_before = faults_[f].first_begin < closed;
-    if (began_before && faults_[f].first_effect == kForever) return FaultId{static_cast<std::uint32_t>(f)};
+    const FaultId fault{static_cast<std::uint32_t>(f)};
+    if (began_before && faults_[f].first_effect == kForever && world.concerns(fault, e)) return fault;
   }
   return kNoFault;
 }

@@ -7,7 +7,7 @@
 #include "sim/base/invariant.hpp"
 #include "sim/base/say.hpp"
 #include "sim/check/clients.hpp"
-#include "sim/check/held_writes.hpp"
+#include "sim/check/final_state.hpp"
 
 namespace netsplit {
 namespace {
@@ -65,6 +65,10 @@ void Measured::reach(const WindowMoment& moment) {
 }
 
 void Measured::add_to_periods(std::size_t slot, SimTime now, std::int64_t value, NodeId node) {
+  // A client records its failed operation first.
+  if (const Operation* const failed = value == kNoAnswer.count() ? operations_.find(last_failure_) : nullptr;
+      failed != nullptr && failed->client == node && failed->ended == now)
+    now = failed->invoked;
   for (std::size_t p = 0; p < periods_.size(); ++p) {
     const MetricInfo& metric = plan_->vocabulary->metrics()[plan_->periods[p].first];
     if (metric.kind == MetricInfo::Kind::measure && metric.of == slot &&
@@ -93,8 +97,8 @@ void Measured::add_latency(const Operation& operation, SimTime time, std::int64_
 /// A regular negative answer is an answer.
 void Measured::decline_last_failure() {
   const Operation* const operation = operations_.find(std::exchange(last_failure_, kNoOperation));
-  if (operation == nullptr) return;
-  add_latency(*operation, operation->ended, -1);
+  if (operation == nullptr || operation->outcome != Outcome::fail) return;
+  add_latency(*operation, operation->invoked, -1);
   operations_.set_declined(operation->id);
 }
 
@@ -169,8 +173,10 @@ bool Measured::add(const OperationRecord& record) {
     count(histories_[history].by_operation[operation], after.outcome);
     histories_[history].parts[after.part].invoked += is_new ? 1 : 0;
     histories_[history].parts[after.part].ok += after.acknowledged() ? 1 : 0;
-    if (has_ended) add_latency(after, after.ended, after.acknowledged() ? 0 : 1);
-    last_failure_ = after.outcome == Outcome::fail ? after.id : kNoOperation;
+    const bool has_failed = has_ended && !after.acknowledged();
+    // A timeout comes long after its cause, so a failure belongs to the moment of its request.
+    if (has_ended) add_latency(after, has_failed ? after.invoked : after.ended, has_failed ? 1 : 0);
+    last_failure_ = has_failed ? after.id : kNoOperation;
   }
   if (has_ended && in_kind != Operation::kNotInKind) tally(before, after);
   return is_new || has_ended != had_ended || was_discarded != after.discarded;
@@ -216,15 +222,17 @@ void Measured::tally(const Operation& before, const Operation& after) {
 void Measured::finish(const World& world, SimTime end) {
   end_ = end;
   findings_.clear();
+  const Duration fair_wait = longest_fair_wait(operations_);
   operations_.for_each([&](const Operation& o) {
-    if (o.outcome == Outcome::invoke && o.invoked >= plan_->measure_from &&
-        end - o.invoked >= kShortestStall && operations_.waited_until(o, end) == end)
+    if (o.outcome == Outcome::invoke && o.invoked >= plan_->measure_from && end - o.invoked >= fair_wait &&
+        operations_.waited_until(o, end) == end)
       count_as_unanswered(o);
   });
   for (const OperationId write : unheld_writes(operations_, *plan_->vocabulary, world))
     operations_.set_absent(write);
   for (const auto& [store, absent] : absent_writes(operations_, *plan_->vocabulary, world))
     for (const OperationId write : absent.writes) operations_.set_absent(write);
+  for (const auto& [slot, value] : totals_at_end(*plan_->vocabulary, world, end)) totals_[slot] = value;
 }
 
 void Measured::add_total(std::size_t slot, std::int64_t amount) {
@@ -361,9 +369,21 @@ const HistoryFinding& Measured::finding(std::size_t metric) const {
 
 bool Measured::checks_empty_history(std::size_t metric) const {
   const MetricInfo& info = plan_->vocabulary->metrics()[metric];
-  if (info.kind != MetricInfo::Kind::finding && info.kind != MetricInfo::Kind::tally) return false;
+  using Kind = MetricInfo::Kind;
+  if (info.kind == Kind::failed || info.kind == Kind::unknown || info.kind == Kind::not_ok)
+    return std::ranges::all_of(histories_[info.of].parts,
+                               [](const History::Part& part) { return part.invoked == 0; });
+  if (info.kind != Kind::finding && info.kind != Kind::tally) return false;
   const HistoryMetric& declared = plan_->vocabulary->declared(info);
   if (declared.type != ValueType::flag && declared.better != Better::less) return false;
+  if (declared.judges) {
+    bool has_judged = false;
+    operations_.for_each([&](const Operation& o) {
+      has_judged = has_judged || (o.history == info.of && o.in_kind == *declared.judges && o.acknowledged() &&
+                                  o.part == info.part.value_or(o.part));
+    });
+    if (!has_judged) return true;
+  }
   const History& history = histories_[info.of];
   if (info.part) return history.parts[*info.part].ok == 0;
   return history.all.ok == 0 || std::ranges::any_of(history.parts, [](const History::Part& part) {

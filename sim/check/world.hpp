@@ -6,6 +6,7 @@
 #include <cstdint>
 
 #include "sim/base/ids.hpp"
+#include "sim/base/time.hpp"
 #include "sim/base/value.hpp"
 
 namespace netsplit {
@@ -92,6 +93,10 @@ class World {
   virtual const void* object(NodeId, LayerId) const { return nullptr; }
   /// The same, but a node that does not run has the state in which it stopped.
   virtual const void* last_object(NodeId node, LayerId layer) const { return object(node, layer); }
+  /// The reading of the node's own clock at that time.
+  virtual LocalTime local_time(NodeId, SimTime time) const { return LocalTime{time.time_since_epoch()}; }
+  /// False if the fault strikes only systems that the expectation does not read.
+  virtual bool concerns(FaultId, std::size_t /*expectation*/) const { return true; }
   /// Whether a packet sent now could reach its target as far as cuts and routes go.
   virtual bool reaches(NodeId, NodeId) const { return true; }
   /// Another one whenever reaches() may answer otherwise than before.

@@ -205,6 +205,8 @@ struct ProtocolInfo {
   std::optional<KeptWrites> (*kept_writes)(const void*) = nullptr;
   /// The same for a store without a primary. May be null.
   HeldValues (*held_values)(const void*) = nullptr;
+  /// One check judges all of its nodes together, so they always form one system.
+  bool has_check = false;
 };
 
 /// Whether a list of ports or services has one of this name.

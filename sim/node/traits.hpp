@@ -4,6 +4,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <span>
 #include <string_view>
 #include <type_traits>
 #include <utility>
@@ -13,6 +14,7 @@
 #include "sim/base/ids.hpp"
 #include "sim/base/quantity.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/time.hpp"
 #include "sim/node/effects.hpp"
 #include "sim/node/list.hpp"
 
@@ -72,6 +74,12 @@ struct Measure {
   MetricRole role = MetricRole::none;
 };
 
+/// A node that runs at the end of a run: the object that `observations` read, and the time on its clock.
+struct Survivor {
+  const void* object = nullptr;
+  LocalTime now{};
+};
+
 /// Something that a protocol adds up over all nodes and the whole run: a metric under this name alone
 /// ("sold-twice").
 struct Total {
@@ -90,6 +98,8 @@ struct Total {
   MetricRole role = MetricRole::none;
   /// Its words in a result: "{} {0:order is|orders are} charged twice". Default: its heading and its value.
   Text amount{};
+  /// Computes the total at the end, from the running nodes of one system. May be null.
+  std::int64_t (*at_end)(std::span<const Survivor>) = nullptr;
 };
 
 /// The number that sums up a run of a protocol. The highest layer that declares one decides.
@@ -124,11 +134,16 @@ struct KeptWrites {
   bool is_standby = false;
 };
 
+struct HeldValue {
+  std::int64_t key = 0, value = 0;
+  /// It is only in memory, so a node that is down no longer has it.
+  bool is_volatile = false;
+};
 /// The keys and values that a node of a store has. A key may come several times.
-using HeldValues = std::vector<std::pair<std::int64_t, std::int64_t>>;
+using HeldValues = std::vector<HeldValue>;
 
-/// Another protocol that a protocol depends on, on any node. `run`, `check` and `compare` warn if it is not
-/// met.
+/// Another protocol that a protocol depends on, on any node. netsplit refuses a scenario that lacks it,
+/// and warns if their settings differ.
 struct Need {
   enum class Kind : std::uint8_t {
     runs,        ///< some node runs `protocol`. With `parameter`: only if that has the value `alternative`

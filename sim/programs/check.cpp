@@ -30,6 +30,7 @@ void add_check(const Program& check, const Schema& fields, ProtocolInfo& info) {
         {lasting_text(rule).en, lasting_text(rule + ".unmet == 0").en, kRuleHolds, Better::more});
   }
   info.first_holding_total = info.totals.size();
+  info.has_check = true;
 }
 
 CheckRun::CheckRun(std::shared_ptr<Program> check)

@@ -84,7 +84,7 @@ std::vector<RunReport::Fault> fault_rows(const Simulation& simulation, const Sto
 
 void add_ending(const Simulation& simulation, const Story& story, RunReport& report) {
   RunEnding ending = ending_of(simulation);
-  report.harm = batch::harm_in(ending, simulation.blueprint(), story);
+  report.harm = batch::harm_in(ending, simulation, story);
   if (report.ending != RunReport::Ending::finished) return;
   report.outcome_words = ending_text(ending, simulation.blueprint());
   report.outcome = std::make_shared<const RunEnding>(std::move(ending));

@@ -102,6 +102,8 @@ class Simulation final : public World {
   std::int64_t counter(std::size_t index) const override;
   const void* object(NodeId node, LayerId layer) const override;
   const void* last_object(NodeId node, LayerId layer) const override;
+  LocalTime local_time(NodeId node, SimTime time) const override { return run_.nodes.local(node, time); }
+  bool concerns(FaultId fault, std::size_t expectation) const override;
   /// Over several hops: by the routes that packets take now.
   bool reaches(NodeId from, NodeId to) const override;
   std::uint64_t reach_stamp() const override { return transport_.reach_stamp(run_); }

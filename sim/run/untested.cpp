@@ -4,7 +4,9 @@
 #include <optional>
 #include <set>
 
+#include "sim/check/final_state.hpp"
 #include "sim/run/formation.hpp"
+#include "sim/scenario/node_states.hpp"
 #include "sim/scenario/systems.hpp"
 #include "sim/scenario/verbs.hpp"
 
@@ -52,7 +54,7 @@ class SeparateSystems {
     return systems;
   }
 
-  /// The time in which the slowest stack of the system reacts once.
+  /// The time in which the slowest stack of the system reacts once, and shows that in its fields.
   Duration reaction_in(std::size_t system) const {
     Duration longest{0};
     for (std::size_t g = 0; g < roots_.size(); ++g) {
@@ -60,8 +62,10 @@ class SeparateSystems {
       const Group& group = blueprint_.scenario.groups[g];
       Duration sum{0};
       for (const StackEntry& entry : group.stack)
-        if (const auto reaction = reaction_of(entry, group, blueprint_.seed))
+        if (const auto reaction = reaction_of(entry, group, blueprint_.seed)) {
           sum = std::min(sum + std::min(reaction->within, kLongestDraw), kLongestDraw);
+          for (const Reaction::Shown& shown : reaction->shown) longest = std::max(longest, sum + shown.later);
+        }
       longest = std::max(longest, sum);
     }
     return longest;
@@ -127,6 +131,13 @@ SeparateSystems::Set still_reacting(const SeparateSystems& systems, const Resolv
   return struck;
 }
 
+ResolvedStep resolved_step(FaultId fault, const Simulation& simulation) {
+  const Blueprint& blueprint = simulation.blueprint();
+  return fault.index() < blueprint.steps.size() ? resolved_at(fault, 0, blueprint)
+                                                : simulation.resolved(fault);
+}
+
+/// Invariant: it only takes passes back. A failure stays a failure, whatever mistake the run has.
 class UntestedPasses {
  public:
   explicit UntestedPasses(const Simulation& simulation)
@@ -138,7 +149,9 @@ class UntestedPasses {
     for (std::size_t e = 0; e < std::min(judgements.size(), scenario_.expectations.size()); ++e) {
       const ExpectationSpec& spec = scenario_.expectations[e];
       if (judgements[e].verdict != Verdict::held || spec.is_option) continue;
-      if (const auto one = spec.is_invariant ? of_invariant(e) : of_expectation(e)) found.push_back(*one);
+      if (!scenario_.refusals.empty()) found.push_back({e, Mistake::mismatch});
+      else if (const auto one = spec.is_invariant ? of_invariant(e) : of_expectation(e))
+        found.push_back(*one);
     }
     return found;
   }
@@ -146,11 +159,6 @@ class UntestedPasses {
  private:
   bool is_meant(Mistake mistake) const { return scenario_.on_purpose.contains(mistake); }
   const SeparateSystems& systems() { return systems_ ? *systems_ : systems_.emplace(blueprint_); }
-
-  ResolvedStep step_of(FaultId fault) const {
-    return fault.index() < blueprint_.steps.size() ? resolved_at(fault, 0, blueprint_)
-                                                   : simulation_.resolved(fault);
-  }
 
   std::optional<Untested> of_invariant(std::size_t e) const {
     const ExpectationSpec& spec = scenario_.expectations[e];
@@ -169,6 +177,22 @@ class UntestedPasses {
     return Untested{e, Mistake::idle_invariant};
   }
 
+  bool counts_hidden_writes(const Watch& watch) {
+    bool counts = false;
+    const auto look = [&](const Operand& operand, const facts::Quantified*) {
+      const auto* const value = std::get_if<operands::MetricValue>(&operand.source);
+      counts =
+          counts || (value != nullptr && blueprint_.expectations->vocabulary->metrics()[value->metric].role ==
+                                             MetricRole::missing_writes);
+    };
+    walk(watch.claim, look, [](const facts::Quantified&) {});
+    const auto hides = [](const StackEntry& entry) { return hides_writes(*entry.protocol); };
+    return counts && std::ranges::any_of(scenario_.groups, [&](const Group& group) {
+             return std::ranges::any_of(group.stack, hides) &&
+                    systems().is_read(systems().of({group.first}), watch);
+           });
+  }
+
   std::optional<Untested> of_expectation(std::size_t e) {
     const Expectations& plan = simulation_.judge().plan();
     const Expectation& expectation = plan.expectations[e];
@@ -177,9 +201,11 @@ class UntestedPasses {
     has_looked_at_cluster_ = true;
     const bool is_late = late_ && systems().is_read(systems().of(late_->nodes), watch);
     if (is_late && late_->fault == kNoFault) return Untested{e, Mistake::unformed_cluster};
+    if (!is_meant(Mistake::hidden_writes) && counts_hidden_writes(watch))
+      return Untested{e, Mistake::hidden_writes};
     // Storms and the repeated runs of an explanation choose their faults themselves.
     if (expectation.whatever_faults_did) return {};
-    if (is_late && systems().is_read(systems().struck_by(step_of(late_->fault)), watch))
+    if (is_late && systems().is_read(systems().struck_by(resolved_step(late_->fault, simulation_)), watch))
       return Untested{e, Mistake::early_fault, late_->fault};
     if (!idle_link_rules(simulation_).empty()) return Untested{e, Mistake::idle_link_rule};
     if (std::ranges::any_of(kConfiguredDrops,
@@ -196,8 +222,8 @@ class UntestedPasses {
       if (receipt.begun != 1 || receipt.last_end != kForever ||
           !needs_timeout(simulation_.step_of(receipt.fault).verb))
         continue;
-      const SeparateSystems::Set reacting =
-          still_reacting(systems(), step_of(receipt.fault), receipt.first_begin, blueprint_.end());
+      const SeparateSystems::Set reacting = still_reacting(
+          systems(), resolved_step(receipt.fault, simulation_), receipt.first_begin, blueprint_.end());
       if (!reacting.empty() && systems().is_read(reacting, watch))
         return Untested{e, Mistake::short_run, receipt.fault};
     }
@@ -216,6 +242,18 @@ class UntestedPasses {
 
 std::vector<Untested> untested_passes(const Simulation& simulation) {
   return UntestedPasses(simulation).all();
+}
+
+bool Simulation::concerns(FaultId fault, std::size_t expectation) const {
+  if (blueprint().scenario.groups.size() == 1) return true;
+  const SeparateSystems systems(blueprint());
+  SeparateSystems::Set struck = systems.struck_by(resolved_step(fault, *this));
+  // A step that selects nodes by their state may have found none.
+  if (const Step& step = step_of(fault); struck.empty())
+    for (const NodeSelection& selection : selections_of(step.verb))
+      struck.merge(systems.of(nodes_of(selection.reach())));
+  const Expectations& plan = judge().plan();
+  return struck.empty() || systems.is_read(struck, plan.watches[plan.expectations[expectation].watch]);
 }
 
 std::vector<std::size_t> idle_link_rules(const Simulation& simulation) {

@@ -145,12 +145,7 @@ bool uses_service_of(const ProtocolInfo& user, const ProtocolInfo& provider) {
       user.uses, [&](const ServiceInfo& service) { return has_name(provider.provides, service.name); });
 }
 
-/// One check judges all nodes of its protocol together, and declares a total for each of its rules.
-bool has_check(const ProtocolInfo& protocol) {
-  return std::ranges::any_of(
-      protocol.totals, [](const auto& total) { return std::string_view(total.name).ends_with(".unmet"); });
-}
-
+/// Invariant: two layers have the same instance only if they have the same protocol.
 void number_instances(Scenario& scenario) {
   std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> clusters;
   std::map<std::tuple<std::string, std::string, std::size_t>, LayerId> firsts;
@@ -161,14 +156,15 @@ void number_instances(Scenario& scenario) {
     for (StackEntry& entry : group.stack) {
       if (separating_field(entry, FieldType::nodes) != nullptr) consensus = entry.protocol.get();
       std::size_t cluster = 0;
-      if (consensus != nullptr && !has_check(*entry.protocol) &&
+      if (consensus != nullptr && !entry.protocol->has_check &&
           (consensus == entry.protocol.get() || uses_service_of(*entry.protocol, *consensus))) {
         const auto [known, is_new] = clusters.try_emplace({consensus->name, group.system});
         if (is_new) known->second = clusters_by_members(scenario, *consensus, group.system);
         cluster = known->second[g];
       }
+      const std::string system = entry.protocol->has_check ? "" : group.system;
       entry.instance =
-          firsts.try_emplace({entry.protocol->name, group.system, cluster}, LayerId{layer}).first->second;
+          firsts.try_emplace({entry.protocol->name, system, cluster}, LayerId{layer}).first->second;
       ++layer;
     }
   }

@@ -4,6 +4,7 @@
 import itertools
 import json
 import random
+import re
 import subprocess
 import sys
 import tempfile
@@ -235,6 +236,109 @@ class Systems(unittest.TestCase):
             with self.subTest(family=family.__name__):
                 verdicts = [one for one in self.report(tree)["expectations"] if not sentence(one).startswith("s0: ")]
                 self.assertEqual([sentence(one) for one in verdicts if one["verdict"] != "held"], [])
+
+    def test_an_idle_fault_leaves_the_verdicts_of_the_other_system(self):
+        tree = scenario(raft("a"), backup("b"))
+        tree["timeline"] += [{"at": "3s", "crash": "any 1 of arf that is down"}]
+        verdicts = {one["claim"]: one["verdict"] for one in self.report(tree)["expectations"]}
+        self.assertNotEqual(verdicts[raft("a").holds], "held")
+        self.assertEqual(verdicts[backup("b").holds], "held")
+
+    def test_each_store_reports_the_writes_that_its_disks_took_along(self):
+        cluster = ["phi-accrual", "membership", "replicated-data"]
+        entities = [*cluster, "singleton", "sharding"]
+        stores = {
+            "raft": {"db": group(3, "raft", "raft-store")},
+            "quorum": {"db": group(3, "quorum-store")},
+            "shards": {"db": group(3, "sharded-store")},
+            "replicas": {"db": group(3, "primary-replica")},
+            "data": {"db": group(3, *cluster[:2], {"replicated-data": {"durable": True}})},
+            "entities": {
+                "db": group(3, *entities, {"journal": {"store": "disk1"}}, "entity-store"),
+                "disk": group(1, "journal-store"),
+            },
+        }
+        for (name, nodes), disk in itertools.product(stores.items(), ["kept", "lost"]):
+            tree = {"length": "60s", "nodes": nodes | {"app": client("db")}, "expect": [{"finally": "writes.missing == 0"}]}
+            tree["on-purpose"] = ["short-run"]
+            tree["timeline"] = [
+                {"at": "40s", "crash": "app"},
+                {"at": "45s", "crash": ", ".join(nodes), "disk": disk, "for": "14s"},
+            ]
+            with self.subTest(store=name, disk=disk):
+                self.assertEqual(self.report(tree)["expectations"][0]["verdict"], "held" if disk == "kept" else "failed")
+
+    def test_later_writes_do_not_hide_erased_ones(self):
+        for family, disk in itertools.product([raft, quorum], ["kept", "lost"]):
+            tree = scenario(family("a")) | {"expect": [{"finally": "writes.missing == 0"}]}
+            servers, app = tree["nodes"]
+            tree["nodes"][app]["stack"][0]["register-client"] |= {"keys": 1, "write-share": 1}
+            tree["timeline"] = [{"at": "8s", "crash": servers, "disk": disk, "for": "3s"}]
+            self.assertEqual(self.report(tree)["expectations"][0]["verdict"], "held" if disk == "kept" else "failed")
+
+    def test_requests_that_wait_at_the_end_count_in_a_percentile(self):
+        nodes = {"web": group(1, "server"), "us": group(1, {"load": {"targets": "web", "rate": "3/s", "patience": "60s"}})}
+        tree = {"length": "10s", "nodes": nodes, "timeline": [{"at": "6s", "crash": "web1"}]}
+        report = self.report(tree | {"expect": [{"finally": "p99(request.latency) < 1s"}]})
+        self.assertEqual(report["expectations"][0]["verdict"], "failed")
+
+    def test_a_checker_without_its_kind_of_operation_is_untested(self):
+        for share, metric in itertools.product([0, 1], ["reads.stale", "writes.missing"]):
+            tree = scenario(quorum("a")) | {"expect": [{"finally": f"{metric} == 0"}]}
+            tree["nodes"]["aqc"]["stack"][0]["register-client"]["write-share"] = share
+            self.assertEqual(self.netsplit(tree, "run", "-q").returncode, int(share == (metric == "reads.stale")), metric)
+        tree = scenario(balancer("a")) | {"expect": [{"finally": "request.not-ok == 0"}]}
+        self.assertEqual(
+            [self.netsplit(tree, "run", "-q", "--set", f"load.history={on}").returncode for on in ("true", "false")], [0, 1]
+        )
+
+    def test_a_timeout_counts_in_the_period_of_its_request(self):
+        nodes = {"web": group(2, "server"), "us": group(1, {"load": {"targets": "web", "rate": "3/s"}})}
+        tree = {"length": "30s", "nodes": nodes, "timeline": [{"name": "x", "at": "5s", "crash": "web1", "for": "5s"}]}
+        for metric in "load.response", "request.latency":
+            tree["expect"] = [{"finally": f"p95({metric} {period}) < 2s"} for period in ("during x", "from 12s until 20s")]
+            self.assertEqual([one["verdict"] for one in self.report(tree)["expectations"]], ["failed", "held"])
+            reason = self.netsplit(tree, "why", "1").stdout
+            self.assertRegex(reason, "▸.*web1 is down")
+            self.assertNotIn("bottleneck", reason)
+
+    def test_a_client_of_two_systems_gets_a_warning(self):
+        tree = scenario(raft("a"), raft("b"))
+        tree["nodes"]["lost"] = group(1, "register-client")
+        self.assertIn("sends to the systems s0 and s1", self.netsplit(tree, "run", "-q").stderr)
+
+    def test_a_note_that_never_arrives_is_harm(self):
+        stack = ["reliable-broadcast", {"total-order-broadcast": {"sequencer": "n1"}}, "notice-board"]
+        for posted, crash, harms in [("5s", True, 1), ("5s", False, 0), ("19999ms", False, 0)]:
+            steps = [{"at": posted, **command("notice-board.post", "n2", text="hello")}] + [{"at": "2s", "crash": "n1"}] * crash
+            report = self.report(
+                {"length": "20s", "nodes": {"n": group(3, *stack)}, "network": {"delay": "20ms"}, "timeline": steps}
+            )
+            self.assertEqual([harm["words"]["en"] for harm in report["harm"]], ["1 note never reached every board"] * harms)
+
+    def test_compare_recommends_no_row_that_misses_what_another_meets(self):
+        draw = random.Random(2)
+        recommendations = 0
+        for family in [raft, backup, quorum, redis, postgres, shards, balancer] * 2:
+            system = family("a")
+            tree = scenario(system) | {"params": {"delay": "1ms"}, "network": {"delay": "$delay"}, "seed": draw.randrange(1000)}
+            history = "request" if family is balancer else "register"
+            tree["timeline"].append({"at": "8s", "pause": next(iter(system.nodes)) + "1", "for": f"{draw.randint(50, 900)}ms"})
+            tree["expect"] = [{"name": "fast", "finally": f"p50({history}.latency) < {draw.choice([30, 150, 500])}ms"}]
+            delays = [f"{delay}ms" for delay in draw.sample([1, 5, 40, 120, 300], 3)]
+            flags = ["--over", "delay=" + ",".join(delays), "--seeds", "1..3", *draw.choice([[], ["--minimize", "delay"]])]
+            with self.subTest(scenario=json.dumps(tree), flags=flags):
+                runs = {
+                    delay: [self.netsplit(tree, "run", "-q", "--set", f"delay={delay}", "--seed", seed) for seed in "123"]
+                    for delay in delays
+                }
+                good = [delay for delay in delays if all(run.returncode == 0 for run in runs[delay])]
+                compared = self.netsplit(tree, "compare", *flags)
+                self.assertIn(compared.returncode, (0, 1), compared.stderr)
+                if good and (advised := re.search(r"Use delay=(\w+)", compared.stdout)):
+                    self.assertIn(advised[1], good, compared.stdout)
+                    recommendations += 1
+        self.assertGreater(recommendations, 3)
 
     def test_no_command_passes_a_history_without_a_success(self):
         draw = random.Random(1)

@@ -5,6 +5,7 @@
 
 #include "sim/causes/walk/selection.hpp"
 #include "sim/check/clients.hpp"
+#include "sim/check/final_state.hpp"
 
 namespace netsplit::causes {
 
@@ -225,6 +226,25 @@ Groups Selection::of_statistic(const operands::MetricStatistic& statistic) {
   const bool is_latency = info.unit == Unit::duration;
   if (is_latency && !shortfall_.is_too_high) return {};
   const StatisticPeriod period = statistic.period.value_or(StatisticPeriod{});
+  if (is_latency && shortfall_.value == kNoAnswer.count()) {
+    // The failed requests decide, not the slow ones.
+    const auto [begin, end] =
+        statistic.slot ? measured_.span_of(*statistic.slot) : std::pair(kStart, kForever);
+    const auto clients = simulation_.judge().plan().vocabulary->nodes_behind(statistic.metric);
+    const Duration fair_wait = longest_fair_wait(measured_.operations());
+    const auto is_measured = [&](const Operation& o) {
+      return info.kind == MetricInfo::Kind::latency
+                 ? operations_of(info)(o)
+                 : !clients || !ranges_intersection(*clients, {{o.client, 1}}).empty();
+    };
+    for_each_operation(is_measured, [&](const Operation& o) {
+      const bool is_young = o.outcome == Outcome::invoke && until_ - o.invoked < fair_wait;
+      if (!o.acknowledged() && !o.is_declined && !is_young && o.invoked >= begin && o.invoked < end &&
+          period.covers(o.client))
+        add_failure(o);
+    });
+    return result(Counted::value);
+  }
   if (statistic.slot) {
     from_ = std::max(from_, measured_.span_of(*statistic.slot).first);
     until_ = std::min(until_, measured_.span_of(*statistic.slot).second - Duration{1});

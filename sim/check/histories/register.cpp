@@ -151,6 +151,8 @@ constexpr KnownOperation kPutAndGet[] = {
     {.name = "put", .says = {"{0} writes {1}", "{0} escribe {1}"}},
     {.name = "get", .reads = true, .says = {"{0} reads {1}", "{0} lee {1}"}}};
 
+constexpr std::uint8_t kOfPuts = 0, kOfGets = 1;
+
 constexpr std::string_view kLostWrites = "writes.acknowledged-lost";
 
 constexpr HistoryMetric kMetricsOfRegister[] = {
@@ -170,7 +172,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .offence = {"{0} drops a confirmed write from client {1} (value {3} for key {2})",
                  "{0} descarta una escritura confirmada del cliente {1} (valor {3}, clave {2})"},
      .harm = Harm::lost_data,
-     .role = MetricRole::lost_writes},
+     .role = MetricRole::lost_writes,
+     .judges = kOfPuts},
     {.name = "writes.missing",
      .spanish = "escrituras que faltan",
      .says = {"confirmed writes that were discarded or that the store lacks, at the end",
@@ -180,7 +183,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .offence = {"a confirmed write from client {1} is missing at the end (value {3} for key {2})",
                  "al final falta una escritura confirmada del cliente {1} (valor {3}, clave {2})"},
      .harm = Harm::lost_data,
-     .role = MetricRole::missing_writes},
+     .role = MetricRole::missing_writes,
+     .judges = kOfPuts},
     {.name = "writes.missing-period",
      .spanish = "periodo de escrituras que faltan",
      .says =
@@ -188,7 +192,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
           "tiempo en que se confirmaron las escrituras que faltan, sin los huecos de más de 5 s, al final"},
      .check = find_missing_period,
      .harm = Harm::none,
-     .unit = Unit::duration},
+     .unit = Unit::duration,
+     .judges = kOfPuts},
     {.name = "writes.second-primary",
      .spanish = "escrituras en otro primario",
      .says = {"writes that a primary confirmed after its successor had confirmed one",
@@ -198,7 +203,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .offence = {"a replaced primary confirms a write from client {1} (value {3} for key {2})",
                  "un primario ya sustituido confirma una escritura del cliente {1} (valor {3}, clave {2})"},
      .harm = Harm::violation,
-     .role = MetricRole::second_writer},
+     .role = MetricRole::second_writer,
+     .judges = kOfPuts},
     {.name = "writes.outage",
      .spanish = "tiempo sin escrituras",
      .says = {"time in which writes waited or failed and none succeeded, at the end",
@@ -209,7 +215,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
                  "la interrupción empieza con una escritura del cliente {1}"},
      .harm = Harm::none,
      .role = MetricRole::write_outage,
-     .unit = Unit::duration},
+     .unit = Unit::duration,
+     .judges = kOfPuts},
     {.name = "writes.stalled",
      .spanish = "escrituras detenidas",
      .says =
@@ -221,7 +228,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .offence = {"no write succeeds after one from client {1} begins",
                  "ninguna escritura tiene éxito desde que empieza una del cliente {1}"},
      .harm = Harm::none,
-     .role = MetricRole::write_outage},
+     .role = MetricRole::write_outage,
+     .judges = kOfPuts},
     {.name = "reads.outage",
      .spanish = "tiempo sin lecturas",
      .says = {"time in which reads waited or failed and none succeeded, at the end",
@@ -231,7 +239,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .offence = {"an outage begins with a read from client {1}",
                  "la interrupción empieza con una lectura del cliente {1}"},
      .harm = Harm::none,
-     .unit = Unit::duration},
+     .unit = Unit::duration,
+     .judges = kOfGets},
     {.name = "reads.stale",
      .spanish = "lecturas antiguas",
      .says = {"reads that certainly returned an old value, at the end",
@@ -242,7 +251,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
                  "{1} lee {5} en la clave {2}, un valor ya sustituido"},
      .role = MetricRole::anomalies,
      .amount = {"{} {0:read is|reads are} stale",
-                "{} {0:lectura devuelve|lecturas devuelven} un valor antiguo"}},
+                "{} {0:lectura devuelve|lecturas devuelven} un valor antiguo"},
+     .judges = kOfGets},
     {.name = "reads.versions-behind",
      .spanish = "versiones de retraso",
      .says = {"how many writes had certainly replaced what a read returned, at the end",
@@ -258,7 +268,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .better = Better::less,
      .check = find_non_monotonic_reads,
      .offence = {"{1} reads {5} under key {2}, after it had read a newer value",
-                 "{1} lee {5} en la clave {2}, tras haber leído un valor más nuevo"}},
+                 "{1} lee {5} en la clave {2}, tras haber leído un valor más nuevo"},
+     .judges = kOfGets},
     {.name = "reads.missing-own-write",
      .spanish = "lecturas sin la escritura propia",
      .says =
@@ -267,7 +278,8 @@ constexpr HistoryMetric kMetricsOfRegister[] = {
      .better = Better::less,
      .check = find_missing_own_writes,
      .offence = {"{1} reads {5} under key {2}, though it had written a newer value",
-                 "{1} lee {5} en la clave {2}, aunque había escrito un valor más nuevo"}},
+                 "{1} lee {5} en la clave {2}, aunque había escrito un valor más nuevo"},
+     .judges = kOfGets},
     {.name = "register.linearizable",
      .spanish = "registro linealizable",
      .says = {"whether the history is linearizable, at the end", "si el historial es linealizable, al final"},

@@ -163,9 +163,9 @@ void ActorClient::on_message(Ctx& ctx, NodeId, const Answer& answer) {
 void ActorClient::end(Ctx& ctx, const Pending& pending, Outcome outcome) {
   const Duration took = ctx.now() - pending.sent;
   if (outcome == Outcome::ok) ctx.measure(0, took);
-  else ctx.measure_failure(0);
   ctx.measure(1, took);
   ctx.history(pending.operation, outcome, 0, pending.to == kNobody ? 0 : pending.to.value, 0);
+  if (outcome != Outcome::ok) ctx.measure_failure(0);
   ++(outcome == Outcome::ok ? done_ : outcome == Outcome::fail ? refused_ : unknown_);
 }
 

@@ -91,6 +91,13 @@ struct EntityStore {
   void on_indication(Ctx& ctx, const EventPersisted& event);
   void on_indication(Ctx& ctx, const JournalFailed& failure);
 
+  HeldValues held_values() const {
+    HeldValues held;
+    for (const auto& [entity, live] : live_)
+      for (const auto& [key, value] : live.registers.values)
+        held.push_back({key, value, /*is_volatile=*/true});
+    return held;
+  }
   static void views(Views<EntityStore>& v);
 
  private:

@@ -1,4 +1,5 @@
 #include "sim/protocols/journal_store/journal_store.hpp"
+#include "sim/protocols/entity_store/entity_store.hpp"
 
 #include <algorithm>
 #include <string>
@@ -45,6 +46,14 @@ void JournalStore::Config::fields(Fields<Config>& f) {
 }
 
 /// Finds all journals in the log again.
+HeldValues JournalStore::held_values() const {
+  HeldValues held;
+  for (std::size_t i = 0; i < entries(); ++i)
+    if (const auto* const event = entry(i).parcel.as<entity_store::Written>())
+      held.emplace_back(event->write.key, event->write.value);
+  return held;
+}
+
 void JournalStore::on_start(Ctx& ctx) {
   if (ctx.has_host_survived()) sync_upto(entries());
   const std::deque<Entry> unsynced = std::exchange(durable.unsynced, {});

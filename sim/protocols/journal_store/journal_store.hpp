@@ -125,6 +125,9 @@ struct JournalStore : EventLog {
   void on_message(Context<JournalStore>& ctx, NodeId from, const Append& append);
   void on_message(Context<JournalStore>& ctx, NodeId from, const Replay& replay);
 
+  /// The writes of entity-store.
+  HeldValues held_values() const;
+
   std::size_t entries() const override { return durable.log.size() + durable.unsynced.size(); }
   const Entry& entry(std::size_t i) const override {
     return i < durable.log.size() ? durable.log[i] : durable.unsynced[i - durable.log.size()];

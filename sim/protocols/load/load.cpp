@@ -196,8 +196,8 @@ void Load::end(Ctx& ctx, Requests::iterator request, serving::Result result) {
   pending_.erase(request);
   const bool served = result == serving::Result::ok;
   const Outcome outcome = served ? Outcome::ok : ended.may_be_done ? Outcome::info : Outcome::fail;
-  if (!served) ctx.measure_failure(0);
   if (ended.operation != kNoOperation) ctx.history(ended.operation, outcome, 0, ended.target.value, 0);
+  if (!served) ctx.measure_failure(0);
   ++(served ? done_ : ended.may_be_done ? unknown_ : result == serving::Result::refused ? refused_ : failed_);
   tell_of_outage(ctx, served);
   if (ended.user != kNoUser) think(ctx, ended.user);

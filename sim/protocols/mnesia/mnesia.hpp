@@ -102,7 +102,11 @@ struct Mnesia {
   void on_indication(Ctx& ctx, const erlang_node::Down& down);
 
   static void observe(Observed<Mnesia>& o);
-  HeldValues held_values() const { return {durable.table.rows.begin(), durable.table.rows.end()}; }
+  HeldValues held_values() const {
+    HeldValues held;
+    for (const auto& [key, value] : durable.table.rows) held.emplace_back(key, value);
+    return held;
+  }
   static void badge(const Mnesia& self, Badge& b);
   static void views(Views<Mnesia>& v);
 

@@ -1,17 +1,18 @@
 #include "sim/protocols/notice_board/notice_board.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "sim/base/random.hpp"
 
 namespace netsplit {
 
-void NoticeBoard::on_command(Context<NoticeBoard>& ctx, const PostNote& post) {
-  ctx.request(Broadcast{Parcel::of(Note{post.text, {}})});
+void NoticeBoard::on_command(Context<NoticeBoard>& ctx, const PostNote& command) {
+  post(ctx, {command.text, {}});
 }
 
 void NoticeBoard::on_command(Context<NoticeBoard>& ctx, const AnswerNote& answer) {
-  if (shows(answer.to)) ctx.request(Broadcast{Parcel::of(Note{answer.text, answer.to})});
+  if (shows(answer.to)) post(ctx, {answer.text, answer.to});
   else answers_.push_back(answer);
 }
 
@@ -20,11 +21,35 @@ void NoticeBoard::on_indication(Context<NoticeBoard>& ctx, const Delivery& deliv
   const Note& note = delivery.parcel.open<Note>();
   if (!note.answers.empty() && !shows(note.answers)) ctx.mark(AnswerFirst{note.text, note.answers});
   shown_.push_back({delivery.from, note});
+  known_.try_emplace({delivery.from, note.text}, ctx.now());
   order_ = combine(order_, combine(note.text.first_word(), note.text.second_word()));
   ctx.mark(NoteRead{static_cast<std::uint32_t>(shown_.size()), note.text, delivery.from});
   for (const AnswerNote& answer : answers_)
-    if (answer.to == note.text) ctx.request(Broadcast{Parcel::of(Note{answer.text, answer.to})});
+    if (answer.to == note.text) post(ctx, {answer.text, answer.to});
   std::erase_if(answers_, [&](const AnswerNote& answer) { return answer.to == note.text; });
+}
+
+void NoticeBoard::post(Context<NoticeBoard>& ctx, const Note& note) {
+  known_.try_emplace({ctx.self(), note.text}, ctx.now());
+  ctx.request(Broadcast{Parcel::of(note)});
+}
+
+std::int64_t NoticeBoard::count_undelivered(std::span<const Survivor> boards) {
+  constexpr Duration kOverdue = std::chrono::seconds{5};
+  // Clocks differ between nodes, so only ages are compared.
+  std::map<std::pair<NodeId, Label>, Duration> ages;
+  for (const auto& [object, now] : boards)
+    for (const auto& [note, since] : static_cast<const NoticeBoard*>(object)->known_)
+      ages[note] = std::max(ages[note], now - since);
+  std::set<std::pair<NodeId, Label>> undelivered;
+  for (const auto& [object, now] : boards) {
+    const auto& board = *static_cast<const NoticeBoard*>(object);
+    std::set<std::pair<NodeId, Label>> read;
+    for (const Shown& shown : board.shown_) read.emplace(shown.author, shown.note.text);
+    for (const auto& [note, age] : ages)
+      if (age >= kOverdue && age <= now - board.started_ && !read.contains(note)) undelivered.insert(note);
+  }
+  return std::ssize(undelivered);
 }
 
 bool NoticeBoard::shows(const Label& text) const {

@@ -3,6 +3,8 @@
 // broadcast below it hands things over.
 
 #include <cstdint>
+#include <map>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -102,7 +104,20 @@ struct NoticeBoard {
   using Commands = List<PostNote, AnswerNote>;
   using Marks = List<NoteRead, AnswerFirst>;
 
-  void on_command(Context<NoticeBoard>& ctx, const PostNote& post);
+  /// Counts the notes that a running node has known for 5 s, and that a board which ran all that time lacks.
+  static std::int64_t count_undelivered(std::span<const Survivor> boards);
+  static constexpr Total totals[] = {
+      {.name = "notes.undelivered",
+       .says = {"notes that a running board still lacks 5 s after they were posted, at the end",
+                "notas que le siguen faltando a un tablón en marcha 5 s después de publicarse, al final"},
+       .spanish = "notas sin entregar",
+       .harm = Harm::lost_data,
+       .amount = {"{} {0:note|notes} never reached every board",
+                  "{} {0:nota no llegó|notas no llegaron} a todos los tablones"},
+       .at_end = count_undelivered}};
+
+  void on_start(Context<NoticeBoard>& ctx) { started_ = ctx.now(); }
+  void on_command(Context<NoticeBoard>& ctx, const PostNote& command);
   void on_command(Context<NoticeBoard>& ctx, const AnswerNote& answer);
   void on_indication(Context<NoticeBoard>& ctx, const Delivery& delivery);
 
@@ -117,6 +132,11 @@ struct NoticeBoard {
   };
   bool shows(const Label& text) const;
 
+  void post(Context<NoticeBoard>& ctx, const Note& note);
+
+  LocalTime started_{};
+  /// When this node posted or read each note, by its author and its text.
+  std::map<std::pair<NodeId, Label>, LocalTime> known_;
   std::vector<Shown> shown_;
   std::vector<AnswerNote> answers_;
   /// Of all notes in their order: equal where two boards are alike.

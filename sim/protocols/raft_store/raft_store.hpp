@@ -65,6 +65,12 @@ struct RaftStore {
   void on_indication(Ctx& ctx, const consensus::LoadImage& load);
   static void on_indication(Ctx& ctx, const consensus::Overwritten& lost);
 
+  /// It has applied them from its log, which is on the disk.
+  HeldValues held_values() const {
+    HeldValues held;
+    for (const auto& [key, value] : values_) held.emplace_back(key, value);
+    return held;
+  }
   static void observe(Observed<RaftStore>& o);
   static void views(Views<RaftStore>& v);
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
 #include "sim/protocols/replicated_data/replicated_data.hpp"
 
@@ -41,6 +42,17 @@ std::int64_t number_in(const Envelope* envelope) {
 }
 
 }  // namespace
+
+HeldValues ReplicatedData::held_values() const {
+  HeldValues held;
+  for (const auto& [label, value] : durable.values) {
+    const std::string text(label.text());
+    const auto key = text.starts_with('#') ? parse_number<std::int64_t>(text.substr(1), 36)
+                                           : parse_number<std::int64_t>(text);
+    if (key) held.push_back({*key, number_in(find(label)), !keeps_values_});
+  }
+  return held;
+}
 
 // What users ask for.
 

@@ -217,6 +217,7 @@ void ReplicatedData::views(Views<ReplicatedData>& v) {
 void ReplicatedData::on_start(Ctx& ctx) {
   self_ = {ctx.self(), ctx.address(), ctx.uid()};
   replicators_.emplace_back(self_, ctx.now(), ctx.config().role);
+  keeps_values_ = ctx.config().durable;
   std::erase_if(durable.values, [&](const auto& value) {
     const Held& held = value.second;
     return held.replicator == 0 ? !ctx.config().durable : !held.is_durable;

@@ -162,11 +162,14 @@ struct ReplicatedData : DistributedData {
   void on_message(Ctx& ctx, NodeId from, const Gossip& gossip);
 
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
+  /// The registers that clients have written.
+  HeldValues held_values() const;
   static void observe(Observed<ReplicatedData>& o);
   static void badge(const ReplicatedData& self, Badge& b);
   static void views(Views<ReplicatedData>& v);
 
  private:
+  bool keeps_values_ = false;
   /// Who hears of an operation's end; nobody of a command's.
   struct Caller {
     NodeId client = kNobody;

@@ -99,8 +99,8 @@ void Visitors::take(Ctx& ctx, const Pending& asked, const Visited& visited) {
 }
 
 void Visitors::end(Ctx& ctx, const Pending& asked, Outcome outcome) {
-  if (outcome != Outcome::ok) ctx.measure_failure(0);
   ctx.history(asked.operation, outcome, static_cast<std::size_t>(asked.wish), asked.site.value, 0);
+  if (outcome != Outcome::ok) ctx.measure_failure(0);
   if (asked.wish != Wish::log_out) think(ctx, asked.person);
 }
 

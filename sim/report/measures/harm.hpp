@@ -14,9 +14,10 @@ namespace netsplit::batch {
 bool is_harm(const MeasureEntry& entry);
 
 /// Lists the violations, data losses and anomalies of this run in time order: "two clusters for 58 s", "249
-/// confirmed writes lost".
+/// confirmed writes lost (over 52 s)".
 std::vector<RunReport::Harm> harm_in(const Simulation& simulation, const Story& story);
-std::vector<RunReport::Harm> harm_in(const RunEnding& ending, const Blueprint& blueprint, const Story& story);
+std::vector<RunReport::Harm> harm_in(const RunEnding& ending, const Simulation& simulation,
+                                     const Story& story);
 
 /// The kind of failure that a non-zero measure means, regardless of other measures. The gravest comes first.
 enum class Failing : std::uint8_t { harm, bad_end, lost_writes, none };

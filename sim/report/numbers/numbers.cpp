@@ -7,6 +7,7 @@
 
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/check/final_state.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/story/story.hpp"
@@ -65,6 +66,7 @@ class Collector {
         blueprint_(simulation.blueprint()),
         usage_(story.usage()),
         end_(simulation.now()),
+        fair_wait_(longest_fair_wait(simulation.judge().measured().operations())),
         phases_(phases_in(simulation, story)),
         requests_(requests_in(simulation)) {}
 
@@ -164,17 +166,27 @@ class Collector {
   template <class BinOf>
   std::vector<Requests> count_requests(std::vector<Requests> bins, BinOf bin_of) const {
     std::vector<std::vector<std::int64_t>> times(bins.size());
+    // As in Measured: a regular negative answer is an answer, and a long wait at the end is none.
+    std::vector<std::vector<std::int64_t>> others(bins.size());
+    const Operations& operations = simulation_.judge().measured().operations();
     for (const Operation* request : requests_) {
       const std::size_t bin = std::min(bin_of(request->invoked), bins.size() - 1);
       ++bins[bin].sent;
-      if (request->acknowledged()) times[bin].push_back((request->ended - request->invoked).count());
-      else if (request->outcome != Outcome::invoke) ++bins[bin].not_ok;
+      const std::int64_t took = (request->ended - request->invoked).count();
+      if (request->acknowledged()) {
+        times[bin].push_back(took);
+      } else if (request->outcome != Outcome::invoke) {
+        ++bins[bin].not_ok;
+        others[bin].push_back(request->is_declined ? took : kNoAnswer.count());
+      } else if (end_ - request->invoked >= fair_wait_ && operations.waited_until(*request, end_) == end_) {
+        others[bin].push_back(kNoAnswer.count());
+      }
     }
     for (std::size_t i = 0; i < bins.size(); ++i) {
       bins[i].ok = static_cast<std::int64_t>(times[i].size());
       bins[i].ok_median = nearest_rank(times[i], 50);
       bins[i].ok_p99 = nearest_rank(times[i], 99);
-      times[i].insert(times[i].end(), static_cast<std::size_t>(bins[i].not_ok), kNoAnswer.count());
+      times[i].append_range(others[i]);
       bins[i].median = nearest_rank(times[i], 50);
       bins[i].p99 = nearest_rank(times[i], 99);
     }
@@ -329,6 +341,7 @@ class Collector {
   const Blueprint& blueprint_;
   const causes::UsageLog* usage_;
   SimTime end_;
+  Duration fair_wait_;
   FaultPhases phases_;
   std::vector<const Operation*> requests_;
   /// By phase.
