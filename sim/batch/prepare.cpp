@@ -14,8 +14,8 @@
 #include "sim/batch/alternatives.hpp"
 #include "sim/batch/scenario_names.hpp"
 #include "sim/batch/sentences.hpp"
-#include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/run/untested.hpp"
 #include "sim/run/version.hpp"
 
@@ -52,17 +52,12 @@ std::string_view word_of_mode(ExpectationSpec::Mode mode) {
   return "";
 }
 
-/// A variant's name does not affect the runs, so a warning about it speaks against no row.
-bool is_about_name(const Problem& problem) { return problem.pointer == "/variants/base"; }
-
 /// Advice on a blueprint's settings. Groups whose stacks are alike have one and the same, which names none of
 /// them. The user has not named the groups of a study, so its advice names no group at all.
 std::vector<UserText> advice_on(const Problems& problems, bool is_of_study) {
   std::vector<UserText> advice;
   std::map<std::string, std::size_t> known;
   for (const Problem& problem : problems.sorted()) {
-    // A deadline that is too short is a fault of the expectation, not of the setting.
-    if (problem.pointer.starts_with("/expect/") || is_about_name(problem)) continue;
     const UserText& of_all = problem.for_any_group.empty() ? problem.message : problem.for_any_group;
     const auto [first, is_new] = known.emplace(of_all.en, advice.size());
     if (is_new) advice.push_back(is_of_study ? of_all : problem.message);
@@ -263,12 +258,7 @@ class Preparation {
     for (const ExpectationSpec& e : read.expectations)
       c.expectations.push_back(
           {e.name, std::string(word_of_mode(e.mode)), e.claim.text, e.points, !e.fails.empty()});
-    Problems warnings;
-    advise(*blueprint, warnings);
-    c.advice = advice_on(warnings, !prepared_.plan.study.is_null());
-    for (const Problem& warning : warnings.sorted())
-      if (is_first && is_about_name(warning) && said_.insert(warning.to_text(Language::english)).second)
-        problems_.add(warning);
+    c.advice = advice_on(risky_settings(*blueprint), !prepared_.plan.study.is_null());
     c.is_left_to_operator = has_layer_left_to_operator(*blueprint);
     c.contestant = contestant_of(read, blueprint->seed);
     if (read.sample)

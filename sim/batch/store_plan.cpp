@@ -186,8 +186,8 @@ void add_declarations(const Registry& registry, int format, Prepared& prepared) 
     const Configuration& first = prepared.configurations[s * prepared.configurations_each()];
     Problems ignored;
     const auto blueprint =
-        blueprint_of(prepared.scenarios[s].tree, prepared.plan.scenarios[s].path, registry, first.overrides,
-                     prepared.plan.limits, ignored, prepared.plan.seeds.first);
+        blueprint_despite_mistakes(prepared.scenarios[s].tree, prepared.plan.scenarios[s].path, registry,
+                                   first.overrides, prepared.plan.limits, ignored, prepared.plan.seeds.first);
     if (!blueprint) continue;
     for (MeasureSource& source : measure_sources(*blueprint, prepared.plan.measures)) {
       auto known = prepared.measure_by_name.find(source.entry.name);

@@ -16,12 +16,6 @@ namespace {
 constexpr Text kCheckNoScenarios{"this directory has no scenario (*.json)",
                                  "este directorio no tiene ningún escenario (*.json)"};
 
-constexpr Text kOthersLeftOut{
-    "{0} other JSON {0:file is not a scenario and was|files are not scenarios and were} left out, for "
-    "example {1}",
-    "{0} {0:archivo JSON no es un escenario y queda|archivos JSON no son escenarios y quedan} fuera, "
-    "por ejemplo {1}"};
-
 namespace fs = std::filesystem;
 
 bool is_json_name(const fs::path& path) { return lower_case(path.extension().string()) == ".json"; }
@@ -37,33 +31,23 @@ bool may_be_scenario(const std::string& path) {
 }
 
 /// Every scenario below a directory.
-std::vector<std::string> scenarios_below(const std::string& directory, Problems& notes) {
+std::vector<std::string> scenarios_below(const std::string& directory) {
   std::vector<std::string> found;
-  std::vector<std::string> others;
   std::error_code none;
   for (const auto& entry :
        fs::recursive_directory_iterator(directory, fs::directory_options::skip_permission_denied)) {
     if (!is_json_name(entry.path()) || !entry.is_regular_file(none)) continue;
     const std::string path = entry.path().lexically_normal().generic_string();
-    (may_be_scenario(path) ? found : others).push_back(path);
+    if (may_be_scenario(path)) found.push_back(path);
   }
   std::sort(found.begin(), found.end());
-  if (!others.empty()) {
-    const std::string& example = *std::min_element(others.begin(), others.end());
-    notes.add(
-        {directory, {}, {}, say(kOthersLeftOut, others.size(), printable(example)), {}, Severity::warning});
-  }
-  if (found.empty()) {
-    Problems problems = notes;
-    problems.add({directory, {}, {}, say(kCheckNoScenarios), {}});
-    throw BadInput(std::move(problems));
-  }
+  if (found.empty()) throw BadInput(directory, say(kCheckNoScenarios));
   return found;
 }
 
 }  // namespace
 
-std::vector<std::string> scenario_files(const std::vector<std::string>& words, Problems& notes) {
+std::vector<std::string> scenario_files(const std::vector<std::string>& words) {
   std::vector<std::string> files;
   for (const std::string& typed : words) {
     const std::string word = scenario_path(typed);
@@ -72,7 +56,7 @@ std::vector<std::string> scenario_files(const std::vector<std::string>& words, P
       files.push_back(word);
       continue;
     }
-    const std::vector<std::string> found = scenarios_below(word, notes);
+    const std::vector<std::string> found = scenarios_below(word);
     files.insert(files.end(), found.begin(), found.end());
   }
   return files;

@@ -10,9 +10,9 @@
 namespace netsplit::cli {
 
 /// A directory is every scenario below it, in the order of their names; a file is itself, there or not. Other
-/// JSON files of a directory are left out, and `notes` says how many. Throws BadInput for a directory without
+/// JSON files of a directory are left out. Throws BadInput for a directory without
 /// any scenario.
-std::vector<std::string> scenario_files(const std::vector<std::string>& words, Problems& notes);
+std::vector<std::string> scenario_files(const std::vector<std::string>& words);
 
 /// A scenario's file, or the split that the path names. Throws BadInput.
 ScenarioFile scenario_file(const std::string& path);

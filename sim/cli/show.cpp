@@ -14,7 +14,7 @@
 #include "sim/cli/shell/command.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/report/warnings/model_check.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
@@ -360,7 +360,7 @@ void complain_of_centres(const Scenario& scenario, const Terminal& terminal) {
 int show(const Arguments& arguments, const Terminal& terminal) {
   const Language language = terminal.language;
   const auto blueprint = load(arguments.words()[0], overrides_of(arguments), limits_of(arguments), terminal);
-  if (const Problems mistakes = check_model(*blueprint); !mistakes.empty()) complain(terminal, mistakes);
+  if (const Problems advice = advice_for(*blueprint); !advice.empty()) complain(terminal, advice);
   const SimTime at = moment_of(arguments, *blueprint);
   const auto format = arguments.value("--as");
   const NodeSet nodes = nodes_of(arguments, *blueprint);

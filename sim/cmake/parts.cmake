@@ -104,7 +104,7 @@ add_unit(recorders walk causes/walk/)
 # Code that runs before or after a simulation. The three units define some of the same names, so they cannot be one.
 add_unit(texts scenario scenario/)
 add_unit(recorders pictures pictures/)
-add_unit(texts report words/ causes/ report/ explain/)
+add_unit(texts report words/ causes/ report/ explain/ run/model/)
 add_unit(texts sequence sequence/)
 add_unit(texts setup run/process/ clusters/config/system_keys
          "net/(gml|graph_builder|graphml|graphml_values|topology_kind|xml_text)\\."

@@ -223,12 +223,12 @@ class CourseReader {
     return id;
   }
 
-  /// Only warns: teachers drop and reorder lessons.
   void add_basis(FileReader& reader, const Spot& spot, Lesson& lesson) {
     const auto name = reader.read_text(spot);
     if (!name) return;
     if (const Lesson* basis = course_.find(*name)) lesson.builds_on.push_back(basis->number - 1);
-    else reader.warning(spot, say(kBuildsOnNothing, reader.owner, shown(*name)), say(kBuildsOnNothingHint));
+    else
+      reader.mistake({}, spot, say(kBuildsOnNothing, reader.owner, shown(*name)), say(kBuildsOnNothingHint));
   }
 
   void add_claim(FileReader& reader, const Spot& spot, Lesson& lesson) {

@@ -33,6 +33,7 @@ constexpr Text kGapUnfilled{
     "the task has {}, but \"vary\" has no such item; the first one has the number 0",
     "el enunciado contiene {}, pero \"vary\" no tiene ese elemento; el primero lleva el número 0"};
 constexpr Text kGapTells{"{} in the task gives the mystery away", "{} en el enunciado desvela el misterio"};
+constexpr Text kGapTellsHint{"remove it from the text", "quítelo del texto"};
 constexpr Text kVaryReplaces{"this setting replaces {}; put it first",
                              "este ajuste sustituye a {}; póngalo antes"};
 constexpr Text kValuesDescend{
@@ -168,7 +169,7 @@ void add_varied(FileReader& reader, const Spot& spot, Exercise& exercise) {
   if (!is_mystery && languages_with_next_gap(exercise) < 2)
     reader.warning(spot, say(kGapUnused, next_gap(exercise)));
   if (is_mystery && setting.name.starts_with("/timeline") && languages_with_next_gap(exercise) > 0)
-    reader.warning(spot, say(kGapTells, next_gap(exercise)));
+    reader.mistake({}, spot, say(kGapTells, next_gap(exercise)), say(kGapTellsHint));
   for (const Puzzle::Setting& earlier : exercise.varied)
     if ((earlier.name + "/").starts_with(setting.name + "/"))
       reader.error(spot, say(kVaryReplaces, shown(earlier.name)));

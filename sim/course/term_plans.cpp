@@ -17,7 +17,6 @@ constexpr Text kPlanColumns{"| week | lessons | time |", "| semana | lecciones |
     kLabColumn{" lab |", " práctica |"};
 constexpr Text kNotInCourse{"the course has no lesson {}", "el curso no tiene la lección {}"};
 constexpr Text kNotInCourseHint{"remove it from this file", "quítela de este archivo"};
-constexpr Text kInNoPlan{"{} is in no weekly plan", "la {} no está en ningún plan semanal"};
 constexpr Text kInNoPlanHint{"add its name to a week", "añada su nombre a una semana"};
 constexpr Text kKindOfWeek{"a list of lesson names, and of labs such as {\"lab\": \"raft\"}",
                            "una lista de nombres de lecciones, y de prácticas como {\"lab\": \"raft\"}"};
@@ -92,7 +91,7 @@ class PlanReader {
  private:
   bool check_lab(const Spot& spot, const std::string& name) {
     const bool exists = !find_lab(reader_, name).path.empty();
-    if (!exists) reader_.warning(spot, say(kNoLabFolder, shown(name)), say(kLabNamesHint));
+    if (!exists) reader_.mistake({}, spot, say(kNoLabFolder, shown(name)), say(kLabNamesHint));
     return exists;
   }
 
@@ -150,7 +149,7 @@ class PlanReader {
 const Lesson* planned_lesson(FileReader& reader, const Spot& spot, std::string_view name,
                              const Course& course) {
   const Lesson* lesson = course.find(name);
-  if (lesson == nullptr) reader.warning(spot, say(kNotInCourse, shown(name)), say(kNotInCourseHint));
+  if (lesson == nullptr) reader.mistake({}, spot, say(kNotInCourse, shown(name)), say(kNotInCourseHint));
   return lesson;
 }
 
@@ -159,14 +158,6 @@ std::vector<TermPlan> read_term_plans(FileReader& reader, const ObjectReader& fi
   if (const auto labs = file.find("labs")) plan_reader.read_labs(*labs);
   std::vector<TermPlan> plans;
   reader.each(file, "plans", [&](const Spot& plan) { plans.push_back(plan_reader.read_plan(plan)); });
-  std::set<std::string> planned;
-  for (const TermPlan& plan : plans)
-    for (const TermPlan::Week& week : plan.weeks)
-      for (const Lesson* const lesson : week.lessons) planned.insert(lesson->name);
-  if (const auto spot = file.find("plans"); spot && !planned.empty())
-    for (const Lesson& lesson : course.lessons)
-      if (!planned.contains(lesson.name))
-        reader.warning(*spot, say(kInNoPlan, lesson.run.origin.message), say(kInNoPlanHint));
   return plans;
 }
 

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "sim/base/comma_list.hpp"
-#include "sim/report/warnings/model_check.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/reader.hpp"
 
@@ -130,15 +130,14 @@ std::shared_ptr<const Blueprint> changed_blueprint(std::optional<Scenario> scena
   if (!scenario) return nullptr;
   Problems problems;
   auto changed = make_blueprint(std::move(*scenario), seed, original.limits, problems);
-  if (changed != nullptr && !check_model(*changed).empty() && check_model(original).empty()) return nullptr;
+  if (changed != nullptr && !model_mistakes(*changed).empty() && original.scenario.refusals.empty())
+    return nullptr;
   return changed;
 }
 
 std::vector<ParameterChange> permitted_changes(const Blueprint& blueprint, LayerId layer,
                                                const ParameterChange& change) {
-  const auto objections = [](const Blueprint& model) {
-    return check_model(model, ModelCheckScope::with_advice).sorted().size();
-  };
+  const auto objections = [](const Blueprint& model) { return risky_settings(model).count(); };
   const auto model_with = [&](const std::vector<std::string>& more) {
     std::vector<std::string> sets = change.sets;
     sets.append_range(more);

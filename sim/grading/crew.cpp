@@ -16,7 +16,7 @@ std::string outcome_text(const std::function<Json()>& work) {
   } catch (const BadInput& error) {
     UserText all;
     for (const Problem& problem : error.problems().sorted())
-      if (problem.severity != Severity::warning) all = joined(all, "; ", problem.message);
+      if (problem.severity == Severity::error) all = joined(all, "; ", problem.message);
     return to_json_text(task_error(all));
   } catch (...) {
     return to_json_text(task_error(reason_of(locate_exception(nullptr, 0))));

@@ -9,6 +9,7 @@
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
 #include "sim/explain/explainer.hpp"
+#include "sim/hunt/edit/tree.hpp"
 #include "sim/run/library.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
@@ -182,12 +183,22 @@ Shrunk with_verdict(Shrunk shrunk, const Trials& trials) {
   return shrunk;
 }
 
+/// Most findings have none of the idle steps that the hunt has permitted.
+Shrunk without_idle_permit(const Shrunk& shrunk, const Trials& trials) {
+  Shrunk plain = shrunk;
+  Json* const meant = plain.candidate.tree.find("on-purpose");
+  if (meant == nullptr) return shrunk;
+  std::erase(meant->items(), Json(word_of(Mistake::idle_step)));
+  if (meant->items().empty()) drop(plain.candidate.tree, "on-purpose");
+  return trials.blueprint(plain.candidate) ? plain : shrunk;
+}
+
 }  // namespace
 
 Finding make_finding(const Quarry& quarry, const Shrunk& found, const Registry& registry,
                      const RunLimits& limits) {
   const Trials trials(quarry.file, registry, limits);
-  const Shrunk shrunk = with_verdict(found, trials);
+  const Shrunk shrunk = with_verdict(without_idle_permit(found, trials), trials);
   Explainer first(trials.blueprint(shrunk.candidate), {.is_brief = true, .finds_remedies = false});
   first.play();
   INVARIANT(is_broken(first.simulation()), "what a hunt has found does not break the expectation any more");

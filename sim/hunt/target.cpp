@@ -39,9 +39,9 @@ constexpr Text kBreakIsMeantHint{"to hunt for its condition anyway, use --break 
 constexpr std::string_view kModes[] = {"always", "never", "eventually", "finally", "at"};
 constexpr std::string_view kWindow[] = {"from", "until", "by", "within", "after", "despite"};
 /// Keys that a small scenario does not need: they are for people, or have been applied already.
-constexpr std::string_view kLeftOut[] = {"$schema",  "title",   "about",   "sources",   "params",
-                                         "variants", "sample",  "seed",    "bookmarks", "words",
-                                         "headline", "subject", "diagram", "written-by"};
+constexpr std::string_view kLeftOut[] = {"$schema",  "title",   "about",   "sources",    "params",
+                                         "variants", "sample",  "seed",    "bookmarks",  "words",
+                                         "headline", "subject", "diagram", "written-by", "compare"};
 
 template <class Words>
 bool is_among(std::string_view word, const Words& words) {
@@ -113,6 +113,16 @@ void no_mode(const std::string& text, const std::vector<ExpectationSpec>& stated
     hint = UserText{hint.en + ". " + say(kBreakThereAre, list_of(stated)).en,
                     hint.es + ". " + say(kBreakThereAre, list_of(stated)).es};
   problems.add(problem_of(say(kBreakNoMode, shown(text, 60)), std::move(hint)));
+}
+
+/// A drawn restart may give a new name or a downtime to a node for which that has no effect.
+bool may_draw_idle_steps(const Scenario& scenario) {
+  return !scenario.on_purpose.contains(Mistake::idle_step) &&
+         std::ranges::any_of(scenario.groups, [](const Group& group) {
+           return std::ranges::any_of(group.stack, [](const StackEntry& entry) {
+             return entry.protocol->supervises || entry.protocol->depends_on_name;
+           });
+         });
 }
 
 /// The scenario with nothing but what its run needs, and these expectations.
@@ -323,6 +333,7 @@ std::optional<Quarry> read_quarry(const Json& root, const std::string& file, con
   quarry.claim = quarry.numbers.empty() ? text_of_expectation(expectation) : to_break;
   if (quarry.numbers.empty()) several.push(std::move(expectation));
   quarry.tree = bare_tree(effective->tree, std::move(several));
+  if (may_draw_idle_steps(whole->scenario)) quarry.tree["on-purpose"].push(word_of(Mistake::idle_step));
   auto blueprint = blueprint_of(quarry.tree, file, registry, {}, limits, said, quarry.seed);
   if (blueprint && quarry.tree.find("settle") == nullptr && may_end_before_reaction(*blueprint))
     blueprint = blueprint_of(quarry.tree.add("settle", true), file, registry, {}, limits, said, quarry.seed);

@@ -83,7 +83,7 @@ Cambiar el informe
                           las ocho falacias
   --legend                explica los signos del informe
   -q, --quiet             imprime una línea: si el resultado fue el previsto
-  --strict                termina con 1 si hay avisos o fallos sin efecto
+  --strict                sale con 1 por un aviso o un fallo sin efecto
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
 
@@ -138,7 +138,7 @@ Cambiar el informe
   -v, --verbose           lo mismo que --details
   --legend                explica los signos del informe
   -q, --quiet             imprime una línea: si el resultado fue el previsto
-  --strict                termina con 1 si hay avisos o fallos sin efecto
+  --strict                sale con 1 por un aviso o un fallo sin efecto
   --force                 permite sustituir un archivo que no escribió netsplit
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never
@@ -195,7 +195,8 @@ Opciones
                           ejecutar nada
   --junit ARCHIVO         escribe los resultados como XML de JUnit, para un
                           servidor de CI
-  --strict                también falla si hay avisos o fallos sin efecto
+  --strict                una ejecución falla también por un aviso o un fallo
+                          sin efecto
   --answers               muestra las preguntas de los marcadores con sus
                           respuestas, para docentes
   --force                 permite sustituir un archivo que no escribió netsplit

@@ -135,21 +135,13 @@ void GraphBuilder::add_edge(const std::string& source, const std::string& target
   edge.bandwidth = checked_value(element, "bandwidth", notation_.edge);
   edge.loss = checked_value(element, "loss", notation_.edge);
   edge.line = element.line;
-  if (edge.from == edge.to) return pass_over_loop(edge, element);
+  if (edge.from == edge.to) return;
   add_to(edge_columns_, element, graph_.edges.size());
   std::string said = is_fit(element.drawn) ? element.drawn : std::string();
   for (const char* name : {"Edge Label", "Label", "label"})  // Gephi's is the first
     said = value_of(element, name).value_or(said);
   if (!said.empty()) edge_labels_.push_back({graph_.edges.size(), element.line, said});
   graph_.edges.push_back(std::move(edge));
-}
-
-void GraphBuilder::pass_over_loop(const GraphmlEdge& edge, const GraphElement& element) {
-  const bool has_values = edge.says_something() ||
-                          std::any_of(edge_columns_.begin(), edge_columns_.end(), [&](const auto& column) {
-                            return value_of(element, column.first).has_value();
-                          });
-  if (has_values && graph_.loops_with_values++ == 0) graph_.first_loop = edge.line;
 }
 
 GraphmlGraph GraphBuilder::finish(const std::map<std::string, std::string>& values) {

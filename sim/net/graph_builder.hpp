@@ -71,7 +71,6 @@ class GraphBuilder {
   using Columns = std::map<std::string, GraphmlColumn, std::less<>>;
 
   void add_to(Columns& columns, const GraphElement& element, std::size_t number) const;
-  void pass_over_loop(const GraphmlEdge& edge, const GraphElement& element);
   void add_units(const std::map<std::string, std::string>& values);
   void settle_nodes();
   void settle_edges();

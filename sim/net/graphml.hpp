@@ -53,8 +53,6 @@ struct GraphmlEdge {
   std::optional<std::string> jitter;
   /// Where it stands in the file, from 1.
   std::uint32_t line = 0;
-
-  bool says_something() const { return delay || bandwidth || loss; }
 };
 
 /// Values that look meant for a link, but not surely enough to be read: a `latency` without a unit.
@@ -72,9 +70,6 @@ struct GraphmlGraph {
   /// As drawn: two nodes may have several. None leads from a node to itself.
   std::vector<GraphmlEdge> edges;
   std::vector<GraphmlUnread> unread;
-  /// Edges from a node to itself that had values, and the line of the first.
-  std::size_t loops_with_values = 0;
-  std::uint32_t first_loop = 0;
 
   /// Who is linked to whom, whichever way: canonical, ascending, each pair once.
   std::vector<Edge> linked() const;

@@ -20,10 +20,16 @@ inline constexpr char kProtocolTag = 0;
 
 struct ProtocolInfo;
 
-/// A reason why a model cannot work. Both texts begin in lower case and have no full stop.
+/// A reason why a model cannot work. netsplit refuses the scenario, unless it has the mismatch on purpose.
+/// Both texts begin in lower case and have no full stop.
 struct Mismatch {
   UserText what, remedy;
 };
+
+/// "what; remedy", as `advise` returns it.
+inline UserText with_remedy(const UserText& what, const UserText& remedy) {
+  return remedy.empty() ? what : UserText{what.en + "; " + remedy.en, what.es + "; " + remedy.es};
+}
 
 /// The value of a field that declares a NodeUse.
 struct NamedNodes {
@@ -55,7 +61,7 @@ class Deployment {
     const ProtocolInfo* protocol = nullptr;
     std::vector<NamedNodes> named;
   };
-  /// The stack of a node, from the bottom up. These two have defaults, so that older subclasses compile.
+  /// The stack of a node, from the bottom up.
   virtual std::span<const Layer> layers(NodeId /*node*/) const { return {}; }
   /// Whether the node is absent, and no step starts it.
   virtual bool never_starts(NodeId /*node*/) const { return false; }
@@ -101,7 +107,7 @@ struct Reaction {
   /// Until this protocol has reacted, after those below it have: at most, while lines are as usual.
   Duration within{0};
   /// Where the reaction can be seen.
-  std::vector<Shown> shown;
+  std::vector<Shown> shown{};
   /// The longest time from the reaction until the protocol's last timeout has acted.
   Duration afterwards{0};
 };

@@ -36,6 +36,11 @@ constexpr Text kMistakeLimit{"not tested: the run met a limit of the model",
 constexpr Text kMistakeShortRun{
     "not tested: the run ends before the protocols' timeouts for «{}» expire. Add \"settle\": true",
     "sin probar: la ejecución termina antes de que venzan los plazos de los protocolos tras «{}». Añada \"settle\": true"};
+constexpr Text kMistakeHiddenWrites{
+    "not tested: the store does not report what it has. Add a read-back client, and expect reads.stale == 0",
+    "sin probar: el almacén no informa de lo que contiene. Añada un cliente read-back y espere reads.stale == 0"};
+constexpr Text kMistakeInScenario{"not tested: the scenario has a mistake",
+                                  "sin probar: el escenario tiene un error"};
 constexpr Text kMistakeNoMark{"not tested: no node set the mark \"{}\"",
                               "sin probar: ningún nodo puso la marca \"{}\""};
 constexpr Text kMistakeFewMarks{"not tested: some node never set the mark \"{}\"",
@@ -64,6 +69,13 @@ UserText mistake_text(const Simulation& simulation, std::size_t expectation) {
     case Mistake::short_run: return say(kMistakeShortRun, title());
     case Mistake::idle_invariant:
       return idle_invariant_text(blueprint.scenario.expectations[expectation], blueprint);
+    case Mistake::hidden_writes: return say(kMistakeHiddenWrites);
+    case Mistake::mismatch:
+    case Mistake::impossible_count:
+    case Mistake::idle_step:
+    case Mistake::misleading_name:
+    case Mistake::ambiguous_topology:
+    case Mistake::risky_setting: return say(kMistakeInScenario);
   }
   return {};
 }
@@ -100,8 +112,9 @@ constexpr Text kUnreachedFault{"not tested: «{}» had no effect", "sin probar: 
 constexpr Text kUnreachedFaultLater{"it began at {}, after the time of this expectation",
                                     "empezó a los {}, después del plazo de esta expectativa"};
 constexpr Text kUnreachedNothingMeasured{"not tested: nothing was measured", "sin probar: no se midió nada"};
-constexpr Text kUnreachedNothingSucceeded{"not tested: no operation succeeded",
-                                          "sin probar: ninguna operación tuvo éxito"};
+constexpr Text kUnreachedNothingSucceeded{
+    "not tested: no operation that it checks succeeded",
+    "sin probar: no tuvo éxito ninguna de las operaciones que comprueba"};
 constexpr Text kMeasuredAlready{"already", "ya antes"};
 constexpr Text kExpectFirst{"first failure at {0}: {1}", "primer incumplimiento a los {0}: {1}"};
 constexpr Text kExpectNotYet{"still not true at {0}: {1}", "a los {0} aún no se cumple: {1}"};

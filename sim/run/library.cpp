@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "sim/base/parse_number.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/identity.hpp"
 #include "sim/scenario/reader.hpp"
@@ -22,19 +23,49 @@ class LastNode final : public Observer {
   NodeId node = kNobody;
 };
 
+/// `found` gets the errors, the warnings and the mistakes, and must be empty.
+std::shared_ptr<const Blueprint> checked_blueprint(const Json& tree, const std::string& path,
+                                                   const Registry& registry, const Overrides& overrides,
+                                                   const RunLimits& limits, Problems& found,
+                                                   std::optional<std::uint64_t> seed) {
+  auto scenario = read_despite_errors(tree, path, registry, overrides, found);
+  if (!scenario) return nullptr;
+  if (found.has_errors()) return check_conditions(*scenario, found), nullptr;
+  if (seed) scenario->seed = *seed;
+  const std::uint64_t drawn_by = scenario->seed;
+  auto blueprint = make_blueprint(std::move(*scenario), drawn_by, limits, found);
+  if (blueprint) found.add(model_mistakes(*blueprint));
+  return blueprint;
+}
+
 }  // namespace
 
 std::shared_ptr<const Blueprint> blueprint_of(const Json& tree, const std::string& path,
                                               const Registry& registry, const Overrides& overrides,
                                               const RunLimits& limits, Problems& problems,
                                               std::optional<std::uint64_t> seed) {
-  const std::size_t errors = problems.errors();
-  auto scenario = read_despite_errors(tree, path, registry, overrides, problems);
-  if (!scenario) return nullptr;
-  if (problems.errors() != errors) return check_conditions(*scenario, problems), nullptr;
-  if (seed) scenario->seed = *seed;
-  const std::uint64_t drawn_by = scenario->seed;
-  return make_blueprint(std::move(*scenario), drawn_by, limits, problems);
+  Problems found;
+  auto blueprint = checked_blueprint(tree, path, registry, overrides, limits, found, seed);
+  if (found.refuse_mistakes()) blueprint = nullptr;
+  problems.add(found);
+  return blueprint;
+}
+
+std::shared_ptr<const Blueprint> blueprint_despite_mistakes(const Json& tree, const std::string& path,
+                                                            const Registry& registry,
+                                                            const Overrides& overrides,
+                                                            const RunLimits& limits, Problems& problems,
+                                                            std::optional<std::uint64_t> seed) {
+  Problems found;
+  auto blueprint = checked_blueprint(tree, path, registry, overrides, limits, found, seed);
+  problems.add(found);
+  std::vector<UserText> refusals;
+  for (const Problem& problem : found.sorted())
+    if (problem.severity == Severity::mistake) refusals.push_back(with_remedy(problem.message, problem.hint));
+  if (!blueprint || refusals.empty()) return blueprint;
+  const auto marked = std::make_shared<Blueprint>(*blueprint);
+  marked->scenario.refusals = std::move(refusals);
+  return marked;
 }
 
 ScenarioFile::ScenarioFile(const std::string& path) : path_(path == "-" ? "stdin" : path) {

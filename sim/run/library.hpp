@@ -21,10 +21,19 @@ class Simulation;
 
 /// A parsed scenario made ready to run: read, its names looked up, its claims parsed. `seed` takes the place
 /// of the one that the scenario says. Null when there was an error; `problems` has all of them, and warnings.
+/// A mistake is an error, so every command refuses the same scenarios.
 std::shared_ptr<const Blueprint> blueprint_of(const Json& tree, const std::string& path,
                                               const Registry& registry, const Overrides& overrides,
                                               const RunLimits& limits, Problems& problems,
                                               std::optional<std::uint64_t> seed = {});
+
+/// The same for an editor, or for reading what was stored: mistakes stay warnings, and the scenario lists
+/// them in `refusals`.
+std::shared_ptr<const Blueprint> blueprint_despite_mistakes(const Json& tree, const std::string& path,
+                                                            const Registry& registry,
+                                                            const Overrides& overrides,
+                                                            const RunLimits& limits, Problems& problems,
+                                                            std::optional<std::uint64_t> seed = {});
 
 /// A scenario's file, read once. The base and every variant are made ready from it.
 class ScenarioFile {

@@ -29,9 +29,6 @@ constexpr Text kStepJoinOfPresent{
     "made it leave",
     "{0} no puede llegar a los {1}, porque ya está. Su grupo no es \"absent\" y ningún paso lo ha "
     "hecho irse"};
-constexpr Text kStepSomeNeverHappen{
-    "only {0} of {1} {1:repetition fits|repetitions fit} into the length of the run",
-    "solo {0} de {1} {1:repetición cabe|repeticiones caben} en la duración de la ejecución"};
 constexpr Text kStepUndoTooEarly{"this step ends {0}, which begins only at {1}",
                                  "este paso termina {0}, que no empieza hasta los {1}"};
 constexpr Text kStepUndoTooLate{
@@ -115,13 +112,9 @@ class Checker {
     const Duration first = earliest(step);
     if (first > length) {
       const bool at = step.moment.kind == Moment::Kind::at;
-      return error(step, at ? "at" : "delay",
-                   say(sentence::step_never_happens, duration_text(first), duration_text(length)));
+      error(step, at ? "at" : "delay",
+            say(sentence::step_never_happens, duration_text(first), duration_text(length)));
     }
-    const auto time = fixed_time(step);
-    if (!time || !step.every || (length - *time) / *step.every >= step.times - 1) return;
-    const Spot spot(timeline_, step.id.index());
-    reading_.warning(spot, say(kStepSomeNeverHappen, (length - *time) / *step.every + 1, step.times));
   }
 
   /// The earliest of the steps that a heal (a release) of everything undoes; nothing if one of them
@@ -158,7 +151,7 @@ class Checker {
   void check_undo_is_needed(const Step& step, Duration time, const Step& undone) {
     const auto begin = fixed_time(undone);
     if (!begin || !undone.lasts || undone.every || *begin + *undone.lasts > time) return;
-    reading_.warning(Spot(timeline_, step.id.index()),
+    reading_.mistake(Mistake::idle_step, Spot(timeline_, step.id.index()),
                      say(kStepUndoTooLate, shown(undone.name), duration_text(*begin + *undone.lasts)),
                      say(kStepUndoTooLateHint));
   }

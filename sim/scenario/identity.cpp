@@ -61,9 +61,9 @@ Json variants_in(const Json& variants) {
 
 /// The hashes in the oldest stored reports were taken `with_texts`.
 std::uint64_t hash_of_members(const Json& effective, std::span<const Step> timeline, bool with_texts) {
-  constexpr std::string_view kNever[] = {"$schema",   "seed",     "params",   "title",
-                                         "bookmarks", "words",    "headline", "subject",
-                                         "diagram",   "variants", "compare",  "written-by"};
+  constexpr std::string_view kNever[] = {"$schema", "seed",       "params",    "title",   "bookmarks",
+                                         "words",   "headline",   "subject",   "diagram", "variants",
+                                         "compare", "written-by", "on-purpose"};
   constexpr std::string_view kTexts[] = {"about", "sources"};
   const auto is_title = [&](std::size_t i, std::string_view key) {
     const auto* command = i < timeline.size() ? std::get_if<verbs::Do>(&timeline[i].verb) : nullptr;

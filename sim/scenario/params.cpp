@@ -46,7 +46,7 @@ class Substitution {
       if (refers) report(member.value, pointer_to("/params", member.key), say(kParamOfParam), {});
     }
     for (const JsonMember& member : params.members())
-      if (!member.value.is_string()) warn_of_references(member.value, pointer_to("/params", member.key));
+      if (!member.value.is_string()) find_nested_references(member.value, pointer_to("/params", member.key));
   }
 
   void walk(Json& value, const std::string& pointer) {
@@ -84,17 +84,17 @@ class Substitution {
     problems_.add(std::move(problem));
   }
 
-  void warn_of_references(const Json& value, const std::string& pointer) {
+  void find_nested_references(const Json& value, const std::string& pointer) {
     if (value.is_string()) {
       if (is_reference(value.text()) && params_.contains(std::string_view(value.text()).substr(1)))
         report(value, pointer, say(kParamInParam, shown(value.text())), say(kParamInParamHint),
-               Severity::warning);
+               Severity::mistake);
     } else if (value.is_array()) {
       for (std::size_t i = 0; i < value.items().size(); ++i)
-        warn_of_references(value.items()[i], pointer_to(pointer, i));
+        find_nested_references(value.items()[i], pointer_to(pointer, i));
     } else if (value.is_object()) {
       for (const JsonMember& member : value.members())
-        warn_of_references(member.value, pointer_to(pointer, member.key));
+        find_nested_references(member.value, pointer_to(pointer, member.key));
     }
   }
 

@@ -58,7 +58,9 @@ void read_bookmarks(Reading& reading, const Spot& bookmarks, bool as_written);
 std::vector<TableSpec> read_tables(Reading& reading, const Spot& tables, bool as_written);
 void read_variants(Reading& reading, const Spot& variants);
 /// Requires that the variants are read. Fills scenario.comparison.
-void read_comparison(Reading& reading, const Spot& spot);
+/// `written` is the file before any setting. A constraint may name an expectation that a setting has
+/// replaced.
+void read_comparison(Reading& reading, const Spot& spot, const Json& written);
 
 /// Every mark that the scenario's stacks can make, sorted: "promote" and "primary-backup.promote".
 std::vector<std::string> marks_of(const Scenario& scenario);

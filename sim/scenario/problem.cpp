@@ -8,6 +8,7 @@
 #include "sim/scenario/problem_text.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace netsplit {
@@ -109,7 +110,7 @@ std::string shown(std::string_view text, std::size_t most) {
 }
 
 std::string Problem::to_text(Language language) const {
-  std::string line = severity == Severity::warning ? format(language, kWarning) + ": " : "";
+  std::string line = severity == Severity::error ? "" : format(language, kWarning) + ": ";
   const std::size_t begin = line.size();
   line += printable(file);
   if (place.known()) line += fmt::format(":{}", place.line);
@@ -127,6 +128,7 @@ std::string reason_text(const Problem& problem, Language language) {
 
 void Problems::add(Problem problem) {
   ++(problem.severity == Severity::error ? errors_ : warnings_);
+  if (problem.severity == Severity::mistake) ++mistakes_;
   if (full()) return;
   problem.pointer = cut_short(problem.pointer, kPointerShown);
   kept_.push_back(std::move(problem));
@@ -135,9 +137,27 @@ void Problems::add(Problem problem) {
 void Problems::add(const Problems& others) {
   errors_ += others.errors_;
   warnings_ += others.warnings_;
+  mistakes_ += others.mistakes_;
   for (const Problem& problem : others.kept_) {
     if (!full()) kept_.push_back(problem);
   }
+}
+
+bool Problems::refuse_mistakes() {
+  constexpr Text kIfMeant{"If you mean that, add \"on-purpose\": [\"{}\"]",
+                          "Si es a propósito, añada \"on-purpose\": [\"{}\"]"};
+  constexpr Text kTwoHints{"{}. {}", "{}. {}"};
+  std::set<std::string_view> offered;
+  for (Problem& problem : kept_) {
+    if (problem.severity != Severity::mistake) continue;
+    problem.severity = Severity::error;
+    if (problem.on_purpose.empty() || !offered.insert(problem.on_purpose).second) continue;
+    const UserText offer = say(kIfMeant, problem.on_purpose);
+    problem.hint = problem.hint.empty() ? offer : say(kTwoHints, problem.hint, offer);
+  }
+  errors_ += mistakes_;
+  warnings_ -= mistakes_;
+  return std::exchange(mistakes_, 0) != 0;
 }
 
 std::vector<Problem> Problems::sorted() const {

@@ -14,7 +14,13 @@
 
 namespace netsplit {
 
-enum class Severity { error, warning };
+enum class Severity {
+  error,
+  warning,
+  /// The file cannot mean what it says. It is a warning while the file is only open, and an error after
+  /// Problems::refuse_mistakes().
+  mistake,
+};
 
 /// One thing that is wrong.
 struct Problem {
@@ -31,6 +37,8 @@ struct Problem {
   bool show_column = false;
   /// The message without the name of its group, if other groups can have the same problem. Otherwise empty.
   UserText for_any_group{};
+  /// The word with which a scenario's "on-purpose" permits this mistake. May be empty.
+  std::string_view on_purpose{};
 
   /// One line: `two-halves.json:12 /network/delay: "350" has no unit; write "350ms"`.
   std::string to_text(Language language) const;
@@ -49,6 +57,8 @@ class Problems {
   void add(Problem problem);
   /// Takes over the problems of another reading.
   void add(const Problems& others);
+  /// Turns each mistake into an error. Returns whether there was one.
+  bool refuse_mistakes();
 
   /// No error and no warning.
   bool empty() const { return count() == 0; }
@@ -69,6 +79,8 @@ class Problems {
   std::vector<Problem> kept_;
   std::size_t errors_ = 0;
   std::size_t warnings_ = 0;
+  /// They count among the warnings.
+  std::size_t mistakes_ = 0;
 };
 
 /// Says that what the user gave cannot be used. Thrown at the boundary, caught once in main: exit 2.

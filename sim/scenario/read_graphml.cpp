@@ -34,30 +34,27 @@ constexpr Text kGraphUnmatched{
 constexpr Text kGraphTwins{"two nodes of the file are called {}", "dos nodos del archivo se llaman {}"};
 constexpr Text kGraphNobodyIs{"no node of the file is called {}", "ningún nodo del archivo se llama {}"};
 constexpr Text kGraphByOrder{
-    "{0} and the scenario have no name of a node in common, so the nodes are matched in their order: "
+    "{0} and the scenario have no name of a node in common, so only their order would match the nodes: "
     "{1}",
-    "{0} y el escenario no tienen ningún nombre de nodo en común, así que los nodos se emparejan por "
+    "{0} y el escenario no tienen ningún nombre de nodo en común, así que los nodos solo se emparejarían por "
     "orden: {1}"};
-constexpr Text kGraphByOrderHint{
-    "`netsplit describe` prints the pairs. To choose them, use the same names in both",
-    "`netsplit describe` muestra las parejas. Para elegirlas, use los mismos nombres en ambos"};
+constexpr Text kGraphByOrderHint{"use the same names in both", "use los mismos nombres en ambos"};
 constexpr Text kGraphIs{"{0} is {1}", "{0} es {1}"};
-constexpr Text kGraphUnread{"{0} of the edges or nodes is ignored: {1}",
-                            "se ignora {0} de las aristas o los nodos: {1}"};
+constexpr Text kGraphUnread{"{0} of the edges or nodes cannot be read: {1}",
+                            "no se puede leer {0} de las aristas o los nodos: {1}"};
 constexpr Text kGraphUnreadHint{
     "write each value with its unit (\"20ms\", \"10Mbit/s\", \"1%\"), or add the unit to the name of "
     "the key (delay_ms, capacity_Mbps)",
     "escriba cada valor con su unidad (\"20ms\", \"10Mbit/s\", \"1%\"), o añada la unidad al nombre de "
     "la clave (delay_ms, capacity_Mbps)"};
 constexpr Text kGraphValueIs{"its value is {}", "su valor es {}"};
-constexpr Text kGraphLoops{
-    "{0} {0:edge leads|edges lead} from a node to itself and {0:is|are} ignored",
-    "{0} {0:arista lleva|aristas llevan} de un nodo a sí mismo y se {0:ignora|ignoran}"};
 constexpr Text kGraphParallel{
-    "{0} {0:pair of nodes has|pairs of nodes have} several edges with different values. The fastest "
-    "edge is used, here that of line {1}",
-    "{0} {0:par de nodos tiene|pares de nodos tienen} varias aristas con valores distintos. Se usa la "
-    "más rápida, aquí la de la línea {1}"};
+    "{0} {0:pair of nodes has|pairs of nodes have} several edges, the first on line {1}. A link is one "
+    "cable, so only the fastest edge would count",
+    "{0} {0:par de nodos tiene|pares de nodos tienen} varias aristas, el primero en la línea {1}. Un enlace "
+    "es un solo cable, así que solo contaría la arista más rápida"};
+constexpr Text kGraphParallelHint{"keep one edge for each pair, with the sum of the bandwidths",
+                                  "deje una arista por par, con la suma de los anchos de banda"};
 constexpr Text kGraphNoDelay{
     "{0} of {1} links {0:has|have} no delay, the first on line {2}. The scenario's delay is used "
     "there, which may make these links the fastest routes",
@@ -68,8 +65,7 @@ constexpr Text kGraphAllLost{
     "means all messages",
     "{0} {0:enlace pierde|enlaces pierden} todos los mensajes, el primero en la línea {1}. Sin unidad, "
     "una pérdida de 1 significa todos los mensajes"};
-constexpr Text kGraphAllLostHint{"for one per cent write 0.01 or \"1%\"",
-                                 "para un uno por ciento escriba 0.01 o \"1%\""};
+constexpr Text kGraphAllLostHint{"write \"1%\" or \"100%\"", "escriba \"1%\" o \"100%\""};
 
 /// What a link is like in one direction, in the units of Quantity.
 struct GraphLink {
@@ -107,6 +103,8 @@ class GraphLinks {
       values_.push_back({value(edge.delay, Unit::duration, edge.line),
                          value(edge.bandwidth, Unit::bandwidth, edge.line),
                          value(edge.loss, Unit::proportion, edge.line)});
+      if (values_.back().loss == quantity_units::kWhole && !edge.loss.value_or("").contains('%'))
+        lossy_.add(edge.line);
       if (const auto& delay = values_.back().delay)
         values_.back().jitter = std::min(*delay, value(edge.jitter, Unit::duration, edge.line).value_or(0));
     }
@@ -114,10 +112,11 @@ class GraphLinks {
     for (const auto& [pair, edges] : edges_of) {
       const NodeId a = nodes_[pair.a.index()], b = nodes_[pair.b.index()];
       links.push_back({std::min(a, b), std::max(a, b)});
-      differs_in_ = 0;
       const GraphLink there = one_way(pair.a, pair.b, edges), back = one_way(pair.b, pair.a, edges);
-      if (differs_in_ != 0 && parallel_++ == 0) parallel_line_ = differs_in_;
-      look_for_odd(there, back, graph_.edges[edges.front()].line);
+      const std::uint32_t line = graph_.edges[edges.front()].line;
+      if (leading_from(pair.a, edges).size() > 1 || leading_from(pair.b, edges).size() > 1)
+        parallel_.add(line);
+      if (!there.delay || !back.delay) without_delay_.add(line);
       if (there == back) {
         add_rule(Pairs::Kind::between, a, b, there);
       } else {
@@ -127,7 +126,6 @@ class GraphLinks {
     }
     std::sort(links.begin(), links.end());
     tell_errors();
-    if (parallel_ > 0) reading_.warning(spot_, in_file(say(kGraphParallel, parallel_, parallel_line_)));
     tell_what_is_odd(edges_of.size());
     return links;
   }
@@ -177,32 +175,34 @@ class GraphLinks {
       if (links++ == 0) first_line = line;
     }
   };
-  void look_for_odd(const GraphLink& there, const GraphLink& back, std::uint32_t line) {
-    if (!there.delay || !back.delay) without_delay_.add(line);
-    if (there.loss == quantity_units::kWhole || back.loss == quantity_units::kWhole) lossy_.add(line);
-  }
   void tell_what_is_odd(std::size_t links) {
     if (without_delay_.links > 0 && without_delay_.links < links)
       reading_.warning(spot_,
                        in_file(say(kGraphNoDelay, without_delay_.links, links, without_delay_.first_line)));
     if (lossy_.links > 0)
-      reading_.warning(spot_, in_file(say(kGraphAllLost, lossy_.links, lossy_.first_line)),
-                       say(kGraphAllLostHint));
+      reading_.mistake(Mistake::ambiguous_topology, spot_,
+                       in_file(say(kGraphAllLost, lossy_.links, lossy_.first_line)), say(kGraphAllLostHint));
+    if (parallel_.links > 0)
+      reading_.mistake(Mistake::ambiguous_topology, spot_,
+                       in_file(say(kGraphParallel, parallel_.links, parallel_.first_line)),
+                       say(kGraphParallelHint));
+  }
+
+  std::vector<std::size_t> leading_from(NodeId from, std::vector<std::size_t> edges) const {
+    std::erase_if(edges, [&](std::size_t edge) {
+      return graph_.edges[edge].directed && graph_.edges[edge].from != from;
+    });
+    return edges;
   }
 
   /// What holds from one node of the file to another: an edge that is drawn the other way counts only where
   /// none is drawn this way, for people draw a cable once.
   GraphLink one_way(NodeId from, NodeId to, const std::vector<std::size_t>& edges) {
-    std::vector<std::size_t> these;
-    for (const std::size_t edge : edges)
-      if (!graph_.edges[edge].directed || graph_.edges[edge].from == from) these.push_back(edge);
+    std::vector<std::size_t> these = leading_from(from, edges);
     if (these.empty()) these = edges;
     const std::size_t best = *std::min_element(these.begin(), these.end(), [&](std::size_t x, std::size_t y) {
       return is_faster(values_[x], values_[y]);
     });
-    const bool differ = std::any_of(these.begin(), these.end(),
-                                    [&](std::size_t edge) { return values_[edge] != values_[best]; });
-    if (differ) differs_in_ = graph_.edges[best].line;
     GraphLink values = values_[best];
     if (values.bandwidth) return values;
     const auto &sends = sends_[from.index()], &receives = receives_[to.index()];
@@ -239,12 +239,7 @@ class GraphLinks {
   std::vector<std::optional<std::int64_t>> sends_, receives_;
   std::vector<GraphLink> values_;
   std::vector<Fault> faults_;
-  Odd without_delay_, lossy_;
-  /// Pairs with several edges that differ, and the line of the edge that counts for the first of them.
-  std::size_t parallel_ = 0;
-  std::uint32_t parallel_line_ = 0;
-  /// The same of the pair at hand; 0 if its edges agree.
-  std::uint32_t differs_in_ = 0;
+  Odd without_delay_, lossy_, parallel_;
 };
 
 /// "hub (n0)", or the id alone where nothing else names the node.
@@ -287,7 +282,8 @@ std::vector<NodeId> find_nodes(Reading& reading, const Spot& spot, const std::st
     of_file.names[matched.nodes[i].index()] = is_alike ? name : name_in_file(node);
   }
   if (matched.by == NodesOfFile::By::order)
-    reading.warning(spot, say(kGraphByOrder, shown(file), first_few(of_file, names)), say(kGraphByOrderHint));
+    reading.mistake(Mistake::ambiguous_topology, spot,
+                    say(kGraphByOrder, shown(file), first_few(of_file, names)), say(kGraphByOrderHint));
   reading.scenario.network.nodes_of_file = std::move(of_file);
   return std::move(matched.nodes);
 }
@@ -296,13 +292,10 @@ void tell_what_is_left_out(Reading& reading, const Spot& spot, const std::string
                            const GraphmlGraph& graph) {
   for (const GraphmlUnread& unread : graph.unread) {
     const UserText why = unread.why.empty() ? say(kGraphValueIs, shown(unread.value)) : unread.why;
-    reading.warning(spot,
+    reading.mistake(Mistake::ambiguous_topology, spot,
                     say(kGraphLine, shown(file), unread.line, say(kGraphUnread, shown(unread.name), why)),
                     say(kGraphUnreadHint));
   }
-  if (graph.loops_with_values > 0)
-    reading.warning(
-        spot, say(kGraphLine, shown(file), graph.first_loop, say(kGraphLoops, graph.loops_with_values)));
 }
 
 }  // namespace

@@ -39,8 +39,8 @@ constexpr Text kNodesGroupIsNode{"{} is also the name of a node", "{} es tambié
 constexpr Text kKindOfGroups{"an object of groups", "un objeto de grupos"};
 constexpr Text kNodesNone{"there are no nodes", "no hay nodos"};
 
-/// Warns of "w1-w3", which looks like three nodes.
-void warn_of_hyphen(Reading& reading, const Spot& spot, const std::vector<std::string>& names) {
+/// Reports "w1-w3", which looks like three nodes.
+void check_hyphens(Reading& reading, const Spot& spot, const std::vector<std::string>& names) {
   for (const std::string_view name : names)
     for (std::size_t at = name.find('-'); at != std::string_view::npos; at = name.find('-', at + 1)) {
       const std::string_view first = name.substr(0, at), last = name.substr(at + 1);
@@ -49,7 +49,7 @@ void warn_of_hyphen(Reading& reading, const Spot& spot, const std::vector<std::s
       std::uint64_t count = 0;
       for (const NameRun& run : *range) count += run.count;
       if (count > 1)
-        return reading.warning(spot, say(kNodesOneName, shown(name)),
+        return reading.mistake(Mistake::misleading_name, spot, say(kNodesOneName, shown(name)),
                                say(kNodesOneNameHint, first, last, count));
     }
 }
@@ -83,7 +83,7 @@ std::optional<std::vector<std::string>> names_of_group(Reading& reading, const O
     if (!(*names)->is_string()) return reading.wrong_kind(*names, kKindOfNames), std::nullopt;
     auto parsed = parse_names((*names)->text(), left);
     if (!parsed) return reading.error_in_text(*names, parsed.error()), std::nullopt;
-    warn_of_hyphen(reading, *names, *parsed);
+    check_hyphens(reading, *names, *parsed);
     return std::move(*parsed);
   }
   if (!count) return std::vector<std::string>{group};

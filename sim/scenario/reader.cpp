@@ -215,7 +215,7 @@ std::optional<Scenario> read_despite_errors(const Json& root, const std::string&
     read_bookmarks(reading, *bookmarks, overrides.sets.empty());
   if (const auto variants = object.find("variants")) read_variants(reading, *variants);
   mark_failing_invariants(reading.scenario, overrides.variant);
-  if (const auto comparison = object.find("compare")) read_comparison(reading, *comparison);
+  if (const auto comparison = object.find("compare")) read_comparison(reading, *comparison, root);
   if (problems.errors() != before)
     return reading.names_known && reading.stacks_known ? std::optional(std::move(reading.scenario))
                                                        : std::nullopt;

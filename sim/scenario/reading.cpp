@@ -62,7 +62,7 @@ std::string quantity_text(Unit unit, std::int64_t value) { return to_text(Quanti
 }  // namespace
 
 void Reading::add(const Spot& spot, Place place, UserText message, UserText hint, Severity severity,
-                  bool column) {
+                  bool column, std::string_view on_purpose) {
   if (spot.place() == kUnresolved) {
     ++unresolved_;
     return;
@@ -78,6 +78,7 @@ void Reading::add(const Spot& spot, Place place, UserText message, UserText hint
   problem.message = std::move(message);
   problem.hint = std::move(hint);
   problem.severity = severity;
+  problem.on_purpose = on_purpose;
   problem.show_column = column && problem.place.known();
   problems_.add(std::move(problem));
 }
@@ -100,6 +101,12 @@ void Reading::error_in_text(const Spot& spot, const TextError& error, std::size_
 
 void Reading::warning(const Spot& spot, UserText message, UserText hint) {
   add(spot, spot.place(), std::move(message), std::move(hint), Severity::warning, false);
+}
+
+void Reading::mistake(std::optional<Mistake> kind, const Spot& spot, UserText message, UserText hint) {
+  if (kind && scenario.on_purpose.contains(*kind)) return;
+  add(spot, spot.place(), std::move(message), std::move(hint), Severity::mistake, false,
+      kind ? word_of(*kind) : "");
 }
 
 void Reading::wrong_kind(const Spot& spot, const Text& wanted) {

@@ -81,6 +81,8 @@ class Reading {
   /// About a character of a text. `shift`: bytes before the part that was read.
   void error_in_text(const Spot& spot, const TextError& error, std::size_t shift = 0);
   void warning(const Spot& spot, UserText message, UserText hint = {});
+  /// Adds a problem with Severity::mistake, unless the scenario names the kind in "on-purpose".
+  void mistake(std::optional<Mistake> kind, const Spot& spot, UserText message, UserText hint = {});
   /// "expected a time, found a list".
   void wrong_kind(const Spot& spot, const Text& wanted);
   /// `there is no protocol "x"; did you mean "y"?`; the hint lists the known names if none is near.
@@ -125,7 +127,8 @@ class Reading {
                           States states = States::refused);
 
  private:
-  void add(const Spot& spot, Place place, UserText message, UserText hint, Severity severity, bool column);
+  void add(const Spot& spot, Place place, UserText message, UserText hint, Severity severity, bool column,
+           std::string_view on_purpose = {});
   std::optional<Pairs> read_pairs_text(const Spot& spot, std::string_view text, PairForms forms);
   bool within_budget(const Spot& spot, const NodeSelection& selection);
 

@@ -250,6 +250,9 @@ struct Scenario {
   bool settles = false;
   /// The mistakes that the scenario shows on purpose.
   std::set<Mistake> on_purpose;
+  /// The mistakes for which blueprint_of() would refuse it, each with its fix. Only an editor runs such a
+  /// scenario, and no expectation of that run holds.
+  std::vector<UserText> refusals;
   /// A short question for the scenario's card. May be empty.
   UserText headline;
   /// The protocols whose state the scene shows, and the messages that it draws. An empty list means all.

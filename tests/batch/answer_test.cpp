@@ -287,19 +287,15 @@ TEST_CASE("the network, the timeline and the number of nodes are conditions, and
   CHECK_FALSE(batch::conditions_of(prepared(plan)).front());
 }
 
-TEST_CASE("a strategy that needs a lease has a warning where no node runs it") {
-  const auto lines = [](const std::string& scenario) {
+TEST_CASE("a strategy that needs a lease is refused where no node runs it") {
+  const auto problems = [](const std::string& scenario) {
     batch::Plan plan = plan_over({{"x.json", scenario}});
     plan.axes = {{"split-brain.strategy", {"keep-majority", "lease-majority"}}};
-    return batch::advice_lines(prepared(std::move(plan)), {}, {{"keep-majority"}, {"lease-majority"}},
-                               Language::english);
+    return problems_of(plan);
   };
-  const auto without = lines(cluster("none"));
-  REQUIRE(without.size() == 1);
-  INFO(without[0]);
-  CHECK(begins(without[0], "warning: lease-majority: split-brain of member: no node runs lease"));
-  CHECK(
-      lines(replaced(cluster("one"), "\"west\": {", "\"l\": {\"stack\": [\"lease\"]}, \"west\": {")).empty());
+  CHECK(begins(problems(cluster("none")), "x.json:2: split-brain of member: no node runs lease"));
+  CHECK(problems(replaced(cluster("one"), "\"west\": {", "\"l\": {\"stack\": [\"lease\"]}, \"west\": {"))
+            .empty());
 }
 
 TEST_CASE("advice that all groups share names none of them, and counts those who join later") {

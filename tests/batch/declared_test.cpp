@@ -47,11 +47,12 @@ struct Crossing {
 };
 
 /// Runs all styles into a results file.
-batch::Prepared cross(const std::string& path) {
+batch::Prepared cross(const std::string& path,
+                      const std::vector<std::string>& styles = {"hasty", "careful"}) {
   Registry registry = make_registry();
   registry.add(describe<Crossing>());
   batch::Plan plan = plan_over({{"x.json", R"({"length": "1s", "nodes": {"a": {"stack": ["crossing"]}}})"}});
-  plan.axes = {{"crossing.style", {"hasty", "careful", "guided"}}};
+  plan.axes = {{"crossing.style", styles}};
   plan.seeds = {1, 3};
   Problems problems;
   auto made = batch::prepare(std::move(plan), registry, problems);
@@ -81,11 +82,11 @@ TEST_CASE("declared harm decides a comparison, also from a results file; older f
   CHECK(begins(stored_answer(path), "Use style=hasty for this scenario. It kept “paid twice” at 0."));
 }
 
-TEST_CASE("a declared need gives a warning only for the alternative that has it") {
-  const batch::Prepared made = cross("");
-  CHECK(made.configurations[1].advice.empty());
-  REQUIRE(made.configurations[2].advice.size() == 1);
-  CHECK(made.configurations[2].advice.front().en == "crossing of a: there is no guide");
+TEST_CASE("a declared need is a mistake only for the alternative that has it") {
+  CHECK(cross("").configurations[1].advice.empty());
+  CHECK_THROWS_WITH(
+      cross("", {"careful", "guided"}),
+      "x.json:1: crossing of a: there is no guide. Add a lease. If you mean that, add \"on-purpose\": [\"mismatch\"]\n");
 }
 
 }  // namespace declared_test

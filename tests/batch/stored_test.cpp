@@ -268,7 +268,17 @@ TEST_CASE("a stored plan opens whose scenario has a variant called base, and run
 
   const batch::Plan plan = plan_over({{"x.json", text}});
   CHECK(says(problems_of(plan), "Give this variant another name"));
-  CHECK(prepared(plan).rows() > 0);
+}
+
+TEST_CASE("a results file opens whose scenario is now refused, and only its repetition is refused") {
+  const Folder folder;
+  const std::string path = folder / "r.sqlite";
+  run_some(path, prepared(small_plan()));
+  const std::string before = shown(path);
+  change(path,
+         R"(UPDATE scenario SET text = replace(text, '"params": {', '"params": {"twice": "$timeout", '))");
+  CHECK(shown(path) == before);
+  CHECK(says(problems_of(batch::stored_plan(path)), "a param cannot contain another param"));
 }
 
 TEST_CASE("a damaged file is said to be damaged, and --force replaces it") {

@@ -19,7 +19,7 @@ const std::string kThreeTwo = source_dir() + "/docs/examples/members/3-2.json";
 std::string four_members() {
   return R"({
   "name": "The shop!",
-  "length": "60s",
+  "on-purpose": ["mismatch"], "length": "60s",
   "nodes": {
     "core": {"names": "a..b", "roles": ["api"], "stack": ["phi-accrual", "membership"]},
     "edge": {"names": "c..d", "stack": ["phi-accrual", "membership"]},

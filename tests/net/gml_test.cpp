@@ -55,8 +55,6 @@ TEST_CASE("a network graph of Shadow is read with its latencies, losses and band
   CHECK(read.edges[0].line == 7);
   CHECK(read.edges[1].delay == "1ms");  // Shadow counts in seconds where no unit is written.
   CHECK(read.edges[1].loss == "0.1%");
-  CHECK(read.loops_with_values == 1);
-  CHECK(read.first_loop == 6);
   CHECK(read.unread.empty());
 }
 

@@ -168,8 +168,6 @@ TEST_CASE("two nodes may have several edges, and an edge from a node to itself i
   REQUIRE(read.edges.size() == 2);
   CHECK(read.edges[1].delay == "2ms");
   CHECK(read.linked().size() == 1);
-  CHECK(read.loops_with_values == 1);
-  CHECK(read.first_loop == 6);
 }
 
 TEST_CASE("a group of yEd is a frame around its nodes, and no node") {

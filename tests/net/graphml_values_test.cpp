@@ -134,7 +134,7 @@ TEST_CASE("a label at a line may be its delay or its speed") {
   CHECK(read.edges[1].bandwidth == "1Gbit/s");
   CHECK(read.edges[2].delay == "5ms");
   CHECK(read.edges[2].bandwidth == "10Mbit/s");
-  CHECK_FALSE(read.edges[3].says_something());
+  CHECK_FALSE((read.edges[3].delay || read.edges[3].bandwidth || read.edges[3].loss));
 }
 
 TEST_CASE("if one label may mean a value and is not clear, none is read") {
@@ -144,7 +144,7 @@ TEST_CASE("if one label may mean a value and is not clear, none is read") {
     REQUIRE(read.unread.size() == 1);
     CHECK(read.unread[0].name == "label");
     CHECK(read.unread[0].value == unclear);
-    CHECK_FALSE(read.edges[0].says_something());
+    CHECK_FALSE((read.edges[0].delay || read.edges[0].bandwidth || read.edges[0].loss));
   }
 }
 

@@ -7,8 +7,8 @@
 #include "sim/causes/why.hpp"
 #include "sim/explain/why_text.hpp"
 #include "sim/report/report.hpp"
-#include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/scenario/json.hpp"
@@ -46,7 +46,8 @@ std::string advice_on(const std::string& text) {
   const auto blueprint = read(text, problems);
   INFO(problems.to_text(Language::english));
   REQUIRE(blueprint);
-  advise(*blueprint, advice);
+  advice.add(model_mistakes(*blueprint));
+  advice.add(advice_for(*blueprint));
   return advice.to_text(Language::english);
 }
 bool tells(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }

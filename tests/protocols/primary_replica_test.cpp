@@ -76,6 +76,7 @@ std::string advice(const PrimaryReplica::Config& config, std::uint32_t nodes) {
   std::string all;
   for (const UserText& one : PrimaryReplica::refuse(config, {nodes, nodes})) all += one.en + "\n";
   for (const UserText& one : PrimaryReplica::advise(config, {nodes, nodes})) all += one.en + "\n";
+  for (const Mismatch& one : PrimaryReplica::mismatches(config, {nodes, nodes})) all += one.what.en + "\n";
   return all;
 }
 

@@ -60,7 +60,7 @@ constexpr const char* kFreshAndAnswered =
 std::string advice(const QuorumStore::Config& config, std::uint32_t nodes) {
   std::string all;
   for (const UserText& one : QuorumStore::refuse(config, {nodes, nodes})) all += one.en + "\n";
-  for (const UserText& one : QuorumStore::advise(config, {nodes, nodes})) all += one.en + "\n";
+  for (const Mismatch& one : QuorumStore::mismatches(config, {nodes, nodes})) all += one.what.en + "\n";
   return all;
 }
 

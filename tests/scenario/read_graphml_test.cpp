@@ -158,18 +158,15 @@ TEST_CASE("a cable that is drawn one way holds both ways, unless the way back is
   CHECK(delays_of(bare) == Rules{"a -> b 50ms"});
 }
 
-TEST_CASE("several edges between two nodes are one link: the fastest, which is said where they differ") {
+TEST_CASE("several edges between two nodes are a mistake, and on purpose the fastest counts") {
   const std::string nodes = node("a") + node("b");
   const ReadResult same = over_file("a, b", file(nodes + edge("a", "b", "2ms") + edge("b", "a", "2000us")));
   CHECK(delays_of(same) == Rules{"a - b 2ms"});
-  CHECK(same.problems.empty());
+  CHECK(Problems(same.problems).refuse_mistakes());
   const ReadResult differ =
       over_file("a, b", file(nodes + edge("a", "b", "9ms") + edge("b", "a", "4ms") + edge("a", "b")));
   CHECK(delays_of(differ) == Rules{"a - b 4ms"});
-  CHECK(
-      differ.errors().find(
-          "1 pair of nodes has several edges with different values. The fastest edge is used, here that of line 5") !=
-      std::string::npos);
+  CHECK(differ.errors().find("1 pair of nodes has several edges, the first on line 4") != std::string::npos);
 }
 
 TEST_CASE("shares may be numbers; a delay without a unit is one error, with the unit to write") {
@@ -185,16 +182,15 @@ TEST_CASE("shares may be numbers; a delay without a unit is one error, with the 
   CHECK(over_file("a..c", file(nodes + edge("a", "b", "", loss("150%")))).problems.errors() == 1);
 }
 
-TEST_CASE("what looks meant and is not read is a warning, and so are the values of a loop") {
+TEST_CASE("what looks meant and is not read is a mistake, but the values of a loop are none") {
   const std::string unclear = "<data key='latency'>100.0</data>";
   const ReadResult read =
       over_file("a, b", file(node("a") + node("b") + edge("a", "b", "", unclear) + edge("a", "a", "1ms")));
   CHECK(links_of(read) == "a-b");
-  CHECK(read.problems.warnings() == 2);
+  CHECK(read.problems.warnings() == 1);
   INFO(read.errors());
-  CHECK(read.errors().find("\"latency\" of the edges or nodes is ignored: \"100.0\" has no unit") !=
+  CHECK(read.errors().find("\"latency\" of the edges or nodes cannot be read: \"100.0\" has no unit") !=
         std::string::npos);
-  CHECK(read.errors().find("1 edge leads from a node to itself") != std::string::npos);
 }
 
 TEST_CASE("a link without a delay among others, and one that loses everything, are hardly meant") {
@@ -235,7 +231,7 @@ TEST_CASE("a delay with jitter is anywhere around its value, and not below 0") {
       over_file("a..c", file(nodes + edge("a", "b", "", jitter("5ms")) + edge("b", "c", "1ms")));
   INFO(alone.errors());
   CHECK(alone.errors().find(
-            "line 5: \"jitter\" of the edges or nodes is ignored: a link needs a delay for it") !=
+            "line 5: \"jitter\" of the edges or nodes cannot be read: a link needs a delay for it") !=
         std::string::npos);
 }
 
@@ -251,7 +247,7 @@ TEST_CASE("a GML file makes the same network as a GraphML file, with the same wa
   const ReadResult read = over_file("a..c", gml);
   INFO(read.errors());
   CHECK(read.errors().find("line 7: \"7\" has no unit. Write \"7ms\"") != std::string::npos);
-  CHECK(read.errors().find("The fastest edge is used, here that of line 6") != std::string::npos);
+  CHECK(read.errors().find("several edges, the first on line 5") != std::string::npos);
   std::string clear = gml;
   clear.replace(clear.find("\"7\""), 3, "\"7ms\"");
   CHECK(delays_of(over_file("a..c", clear)) == Rules{"b - a 4ms", "a - c 7ms"});

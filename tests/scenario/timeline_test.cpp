@@ -148,8 +148,6 @@ TEST_CASE("repetition and duration are checked") {
   CHECK(says(R"({"at": "1s", "every": "5s", "times": 0, "crash": "a"})", "0 is too small: the least is 1"));
   CHECK(says(R"({"at": "1s", "every": "5s", "times": 2, "for": "6s", "crash": "a"})",
              "this step lasts 6s, but it is repeated every 5s"));
-  CHECK(says(R"({"at": "1s", "every": "50s", "times": 9, "for": "6s", "crash": "a"})",
-             "only 3 of 9 repetitions fit"));
   CHECK(says(R"({"at": "1s", "set": "pulse.timeout", "on": "a", "to": "1s", "for": "6s"})",
              "\"set\" cannot be undone"));
   CHECK(says(R"({"at": "1s", "for": "0s", "crash": "a"})", "must be greater than 0"));

@@ -73,7 +73,15 @@ def draw(family: str, seed: int) -> tuple[random.Random, System, Json]:
     return (
         rng,
         system,
-        {"name": f"{family} {seed}", "seed": seed, "nodes": system.nodes, "network": network, "timeline": timeline},
+        # A pod restarts its process by itself, whatever a drawn step says.
+        {
+            "name": f"{family} {seed}",
+            "seed": seed,
+            "on-purpose": ["idle-step"],
+            "nodes": system.nodes,
+            "network": network,
+            "timeline": timeline,
+        },
     )
 
 

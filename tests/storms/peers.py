@@ -92,6 +92,7 @@ def epmd(rng: random.Random) -> System:
 
 def detector(rng: random.Random) -> Json:
     heartbeat = pick(rng, connection=[False, False, True], phase=["lock-step", "random"])
+    heartbeat |= {"lane": "beats"} if heartbeat.get("connection") else {}
     detectors: list[Json] = [{"heartbeat": heartbeat}, {"nfd-s": {}}, {"net-ticks": {"tick-time": "8s"}}, {"phi-accrual": {}}]
     return rng.choice(detectors)
 

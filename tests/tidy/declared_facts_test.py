@@ -23,7 +23,7 @@ OTHER_MEANINGS = {
     ("sim/batch/plan.hpp", "split-brain"),  # the axis of --strategies
     ("sim/scenario/read_nodes.cpp", "membership"),  # the service that a protocol provides
     ("sim/check/histories/bank.cpp", "bank"),  # a kind of history, as are the next four
-    ("sim/check/held_writes.cpp", "register"),
+    ("sim/check/final_state.cpp", "register"),
     ("sim/run/setup/expectations.cpp", "register"),
     ("sim/check/histories/register.cpp", "register"),
     ("gui/model/badges/state_badge_reads.cpp", "register"),

@@ -75,8 +75,8 @@ std::size_t dependent_parts(const Scenario& scenario) {
 }  // namespace
 
 std::shared_ptr<const Blueprint> read_edited(const Json& tree, const Blueprint& before, Problems& problems) {
-  return blueprint_of(tree, before.scenario.file, registry_with(before.scenario.programs), {}, before.limits,
-                      problems, before.seed);
+  return blueprint_despite_mistakes(tree, before.scenario.file, registry_with(before.scenario.programs), {},
+                                    before.limits, problems, before.seed);
 }
 
 void drop_broken(Json& tree, const Blueprint& before) {

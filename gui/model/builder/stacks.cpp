@@ -11,7 +11,6 @@
 #include "gui/model/builder/repair.hpp"
 #include "gui/model/edit/draft.hpp"
 #include "sim/hunt/edit/tree.hpp"
-#include "sim/report/warnings/model_check.hpp"
 
 namespace netsplit::gui::builder {
 namespace {
@@ -183,7 +182,7 @@ void add_layer(Json& tree, const Blueprint& before, const Tier& tier, const std:
     put_stack(tree, tier, tried);
     Problems problems;
     const auto blueprint = read_edited(tree, before, problems);
-    if (const std::size_t mistakes = blueprint ? check_model(*blueprint).sorted().size() : fewest;
+    if (const std::size_t mistakes = blueprint ? blueprint->scenario.refusals.size() : fewest;
         mistakes < fewest) {
       fewest = mistakes;
       best = std::move(tried);

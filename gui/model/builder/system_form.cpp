@@ -11,7 +11,7 @@
 #include "gui/model/builder/faults.hpp"
 #include "gui/model/builder/recipes.hpp"
 #include "gui/model/builder/repair.hpp"
-#include "sim/report/warnings/model_check.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/words/words.hpp"
 
 namespace netsplit::gui::builder {
@@ -263,7 +263,7 @@ class SystemForm {
       line.write(tried, end);
       Problems problems;
       if (const auto edited = read_edited(tried, *blueprint_, problems))
-        by_mistakes[check_model(*edited).sorted().size()].push_back(end);
+        by_mistakes[edited->scenario.refusals.size() + advice_for(*edited).count()].push_back(end);
     }
     return by_mistakes.empty() ? ends : by_mistakes.begin()->second;
   }

@@ -56,10 +56,8 @@ void restore_params(const Json& written, Json& applied) {
   }
 }
 
-/// A variant must not state the outcome of an expectation that an edit has removed.
+/// Neither a variant nor a constraint may name an expectation that an edit has removed.
 void drop_orphan_verdicts(Json& tree) {
-  Json* const variants = tree.find("variants");
-  if (variants == nullptr || !variants->is_object()) return;
   const Json* const expected = tree.find("expect");
   const auto is_gone = [&](const Json& name) {
     return expected == nullptr || !expected->is_array() ||
@@ -67,6 +65,12 @@ void drop_orphan_verdicts(Json& tree) {
              return one.find("name") != nullptr && *one.find("name") == name;
            });
   };
+  if (Json* const compared = tree.find("compare"))
+    if (Json* const constraints = compared->find("constraints");
+        constraints != nullptr && constraints->is_array())
+      std::erase_if(constraints->items(), is_gone);
+  Json* const variants = tree.find("variants");
+  if (variants == nullptr || !variants->is_object()) return;
   for (JsonMember& variant : variants->members())
     for (const char* key : {"holds", "fails"}) {
       Json* const names = variant.value.find(key);
@@ -95,8 +99,8 @@ std::shared_ptr<const Blueprint> Draft::blueprint(Problems& problems) const {
   if (!has_tree()) return nullptr;
   const Version& version = versions_[at_];
   const std::string name = path_ == "-" ? "stdin" : path_;
-  return ScenarioFile(name, version.tree)
-      .blueprint(registry_with(programs_), version.overrides, limits_, problems);
+  return blueprint_despite_mistakes(version.tree, name, registry_with(programs_), version.overrides, limits_,
+                                    problems);
 }
 
 UserText Draft::variant_title() const {

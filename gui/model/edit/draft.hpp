@@ -70,7 +70,8 @@ class Draft {
   /// The same tree with other overrides.
   Draft with(Overrides overrides) const;
 
-  /// Null, and problems, if the tree is no scenario.
+  /// Null, and problems, if the tree is no scenario. An edit may pass through mistakes, so they stay
+  /// warnings.
   std::shared_ptr<const Blueprint> blueprint(Problems& problems) const;
 
   /// The scenario as a file that anybody can run alone: with the seed, settings and variant of this draft in

@@ -16,8 +16,8 @@
 #include "sim/base/shown_name.hpp"
 #include "sim/report/measures/harm.hpp"
 #include "sim/report/numbers/numbers.hpp"
-#include "sim/report/warnings/model_check.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/simulation.hpp"
 #include "sim/words/fault_text.hpp"
@@ -242,9 +242,9 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
   }
   lesson.left_out = happened.size() - lesson.lines.size();
   lesson.conditions = conditions_of(run, story);
-  const Problems mistakes = check_model(*recording.blueprint);
-  for (const Problem& mistake : mistakes.sorted())
-    lesson.warnings.push_back(joined(mistake.message, "; ", mistake.hint));
+  lesson.warnings = recording.blueprint->scenario.refusals;
+  for (const Problem& advice : advice_for(*recording.blueprint).sorted())
+    lesson.warnings.push_back(with_remedy(advice.message, advice.hint));
   for (const UserText& warning : run_warnings(run))
     lesson.warnings.push_back({plain_names(warning.en), plain_names(warning.es)});
   if (const NodeSet nodes = idle_victims(recording); !nodes.empty() &&

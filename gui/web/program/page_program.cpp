@@ -285,7 +285,7 @@ course::Course course_in(const std::string& file, const Arguments& arguments, co
   Problems notes;
   auto course = course::read_course(file, notes);
   if (course) course::use_programs(*course, terminal.programs);
-  if (!course) throw BadInput(std::move(notes));
+  if (!course || notes.refuse_mistakes()) throw BadInput(std::move(notes));
   if (!notes.empty()) complain(terminal, notes);
   return std::move(*course);
 }
@@ -336,8 +336,7 @@ int write_app(const Arguments& arguments, const Terminal& terminal) {
   const Writer writer(arguments, without_programs);
   std::vector<gui::FilledShelf> shelves;
   gui::NamedTexts scenarios, example;
-  Problems notes;
-  for (const gui::StartShelf& shelf : shelves_of(scenario_files({shipped_scenarios().value_or("")}, notes))) {
+  for (const gui::StartShelf& shelf : shelves_of(scenario_files({shipped_scenarios().value_or("")}))) {
     shelves.push_back({shelf.title, shelf.says, {}});
     for (const gui::StartShelf::Entry& entry : shelf.entries) {
       const Writer::Scenario one = writer.read(entry.path);
@@ -372,9 +371,7 @@ int write_pages(const Arguments& arguments, const Terminal& terminal) {
     if (arguments.words().size() > 1) throw BadInput(word, say(kCourseNotAlone), say(kCourseNotAloneHint));
     return write_course(file, arguments, terminal);
   }
-  Problems notes;
-  const std::vector<std::string> files = scenario_files(arguments.words(), notes);
-  if (!notes.empty()) complain(terminal, notes);
+  const std::vector<std::string> files = scenario_files(arguments.words());
   const std::string out =
       arguments.value("--output").value_or(fs::path(files.front()).stem().string() + ".html");
   const Writer writer(arguments, terminal);

@@ -53,7 +53,7 @@ class Writer {
     Scenario scenario{gui::Draft(file, std::move(*tree), overrides, limits_), nullptr};
     scenario.draft.use_programs(terminal_.programs);
     scenario.blueprint = scenario.draft.blueprint(problems);
-    if (!scenario.blueprint) throw BadInput(std::move(problems));
+    if (problems.refuse_mistakes() || !scenario.blueprint) throw BadInput(std::move(problems));
     if (at_) gui::check_at(*at_, scenario.blueprint->end());
     return scenario;
   }

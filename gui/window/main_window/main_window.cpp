@@ -30,7 +30,6 @@
 #include "sim/base/display.hpp"
 #include "sim/base/fingerprint.hpp"
 #include "sim/base/text.hpp"
-#include "sim/report/warnings/model_check.hpp"
 
 namespace netsplit::gui::sentence {
 
@@ -301,9 +300,8 @@ Problems MainWindow::open(const std::string& path, const Overrides& overrides) {
   if (!problems.has_errors()) saved_ = {};
   if (!problems.has_errors()) show_start_page(false);
   if (!problems.has_errors() && covers_run()) show_view(View::lesson);
-  if (const Problems mistakes = problems.has_errors() ? Problems() : check_model(*desk_.blueprint());
-      !mistakes.empty())
-    statusBar()->showMessage(QString::fromStdString(mistakes.sorted().front().to_text(desk_.language())));
+  if (!problems.has_errors() && !desk_.blueprint()->scenario.refusals.empty())
+    statusBar()->showMessage(desk_.text(desk_.blueprint()->scenario.refusals.front()));
   if (const std::string left = desk_.left_edits(); !problems.has_errors() && !left.empty())
     statusBar()->showMessage(desk_.text(sentence::left_edits, left));
   return problems;

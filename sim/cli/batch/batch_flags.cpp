@@ -32,9 +32,10 @@ constexpr Text kBatchOneSeed{"this is only seed {0}. For {0} seeds write 1..{0}"
                              "esto es solo la semilla {0}. Para {0} semillas escriba 1..{0}"};
 constexpr Text kBatchOverHint{"write --over NAME=VALUES", "escriba --over NOMBRE=VALORES"};
 constexpr Text kBatchOverNoValues{"the values are missing", "faltan los valores"};
-constexpr Text kBatchOverComma{"{0},{1} is read as two values: {0} and {1}",
-                               "{0},{1} se lee como dos valores: {0} y {1}"};
-constexpr Text kBatchOverCommaHint{"for one value, write {0}.{1}", "para un solo valor, escriba {0}.{1}"};
+constexpr Text kBatchOverComma{"{0},{1} can be one value or two", "{0},{1} puede ser un valor o dos"};
+constexpr Text kBatchOverCommaHint{
+    "for one value, write {0}.{1}. For two, give each its unit",
+    "para un solo valor, escriba {0}.{1}. Para dos, ponga a cada uno su unidad"};
 constexpr Text kBatchOnlyAlone{
     "a results file has its own plan, and takes no other files or settings",
     "un archivo de resultados tiene su propio plan, y no admite otros archivos ni ajustes"};
@@ -63,9 +64,9 @@ unsigned cores_of_job(unsigned cores) {
   return cores;
 }
 
-/// Warns of "1,5%": a whole number without a unit before one with a unit. A longer list may begin with 0.
-void warn_of_decimal_comma(const std::string& where, const std::vector<std::string>& values,
-                           Problems& problems) {
+/// Refuses "1,5%": a whole number without a unit before one with a unit. A longer list may begin with 0.
+void refuse_decimal_comma(const std::string& where, const std::vector<std::string>& values,
+                          Problems& problems) {
   const auto is_whole = [](const std::string& value) {
     return value.find_first_not_of("0123456789") == std::string::npos;
   };
@@ -77,8 +78,7 @@ void warn_of_decimal_comma(const std::string& where, const std::vector<std::stri
                          {},
                          "",
                          say(kBatchOverComma, values[i], values[i + 1]),
-                         say(kBatchOverCommaHint, values[i], values[i + 1]),
-                         Severity::warning});
+                         say(kBatchOverCommaHint, values[i], values[i + 1])});
   }
 }
 
@@ -95,7 +95,7 @@ void read_over(const std::string& text, batch::Plan& plan, Problems& problems) {
   const std::string name = text.substr(0, equals);
   auto values = batch::read_values(std::string_view(text).substr(equals + 1), "--over " + name, problems);
   if (!values) return;
-  warn_of_decimal_comma("--over " + name, *values, problems);
+  refuse_decimal_comma("--over " + name, *values, problems);
   plan.axes.push_back({name, std::move(*values)});
 }
 
@@ -166,7 +166,7 @@ void read_files(const Arguments& arguments, std::vector<std::string> words, batc
                 Problems& problems) {
   words.insert(words.end(), arguments.words().begin(), arguments.words().end());
   std::vector<std::string> paths;
-  collect(problems, [&] { paths = scenario_files(words, problems); });
+  collect(problems, [&] { paths = scenario_files(words); });
   if (paths.empty() && !problems.has_errors())
     problems.add({"batch", {}, {}, say(sentence::argument_missing), say(sentence::argument_usage, "FILES…")});
   for (const std::string& path : paths)

@@ -26,9 +26,8 @@
 #include "sim/report/expectation_notes.hpp"
 #include "sim/report/idle_fault.hpp"
 #include "sim/report/report.hpp"
-#include "sim/report/warnings/advice.hpp"
-#include "sim/report/warnings/model_check.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/run/process/workers.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
@@ -148,8 +147,7 @@ class Checker {
     if (!problems.empty()) complain(terminal_, problems);
     if (!base) return add(overrides_.variant, unreadable(problems));
     std::set<std::string> said;
-    give_advice(*base, said);
-    add(overrides_.variant, judge(base));
+    add(overrides_.variant, judge(base, problems.count() + give_advice(*base, said)));
     if (!overrides_.variant.empty()) return;
     for (const VariantSpec& variant : base->scenario.variants) {
       if (signal_ != 0) return;
@@ -159,8 +157,8 @@ class Checker {
       const ScenarioFile only = file.with_only(variant.name);
       const auto blueprint = only.blueprint(registry_, overrides, limits_, of_variant);
       if (!blueprint) complain(terminal_, of_variant);
-      else give_advice(*blueprint, said);
-      add(variant.name, blueprint ? judge(blueprint) : unreadable(of_variant));
+      add(variant.name, blueprint ? judge(blueprint, of_variant.count() + give_advice(*blueprint, said))
+                                  : unreadable(of_variant));
       if (blueprint && signal_ == 0)
         rows_.back().difference =
             expected_difference(base->scenario, blueprint->scenario, terminal_.language);
@@ -172,20 +170,22 @@ class Checker {
                   format(terminal_.language, kCheckBad, problems.errors()));
   }
 
-  /// Prints advice, but not again for a variant what was `said` of the file already.
-  void give_advice(const Blueprint& blueprint, std::set<std::string>& said) const {
-    Problems all, fresh;
-    advise(blueprint, all);
+  /// Prints advice, but not again for a variant what was `said` of the file already. Returns the number of
+  /// warnings.
+  std::size_t give_advice(const Blueprint& blueprint, std::set<std::string>& said) const {
+    const Problems all = advice_for(blueprint);
+    Problems fresh;
     for (const Problem& problem : all.sorted())
       if (said.insert(problem.to_text(terminal_.language)).second) fresh.add(problem);
     if (!fresh.empty()) complain(terminal_, fresh);
+    return all.count();
   }
 
   /// In a process of its own: a protocol that crashes takes no other verdict with it.
-  Checked judge(const std::shared_ptr<const Blueprint>& blueprint) {
+  Checked judge(const std::shared_ptr<const Blueprint>& blueprint, std::size_t warnings) {
     const Language language = terminal_.language;
-    if (const std::size_t mistakes = strict_ ? check_model(*blueprint).count() : 0; mistakes != 0) {
-      const std::string why = format(language, sentence::model_warnings, mistakes);
+    if (strict_ && warnings != 0) {
+      const std::string why = format(language, sentence::model_warnings, warnings);
       return failed(exit_code::not_as_stated, why, why);
     }
     if (is_static_) return {true, exit_code::as_stated, ""};
@@ -358,9 +358,7 @@ int check(const Arguments& arguments, const Terminal& terminal) {
     throw BadInput("--answers", say(kCheckAnswersStatic));
   const auto junit = arguments.value("--junit");
   if (junit) check_output_path(arguments, "--junit", *junit, FileKind::junit);
-  Problems notes;
-  const std::vector<std::string> files = scenario_files(arguments.words(), notes);
-  if (!notes.empty()) complain(terminal, notes);
+  const std::vector<std::string> files = scenario_files(arguments.words());
   if (junit)
     for (const std::string& file : files) check_not_input("--junit", *junit, file);
   const std::vector<std::string> names = short_names(files);
@@ -407,8 +405,8 @@ Command check_command() {
                    {"--strict",
                     "",
                     "",
-                    {"a run also fails for a wrong model or an idle fault",
-                     "también falla si hay avisos o fallos sin efecto"}},
+                    {"a run also fails for a warning or an idle fault",
+                     "una ejecución falla también por un aviso o un fallo sin efecto"}},
                    {"--answers",
                     "",
                     "",

@@ -202,8 +202,7 @@ int write_golden(const std::string& table, std::uint64_t seeds, const Terminal& 
   std::string text(kTableHeader);
   text += '\n';
   std::size_t rows = 0;
-  Problems notes;
-  const std::vector<std::string> scenarios = scenario_files({(root / "scenarios").string()}, notes);
+  const std::vector<std::string> scenarios = scenario_files({(root / "scenarios").string()});
   for (const std::string& path : scenarios) check_not_input("--golden", table, path);
   for (const std::string& path : scenarios) {
     const ScenarioFile file(path);

@@ -147,8 +147,8 @@ std::vector<grading::Person> listed_students(const Arguments& arguments, const T
 
 int act_on_assign(const Arguments& arguments, const Terminal& terminal) {
   const std::filesystem::path folder = required_flag(arguments, "--output");
-  const course::Course course =
-      course_called(arguments.words().empty() ? course::default_course() : arguments.words()[0], terminal);
+  const course::Course course = faultless_course_called(
+      arguments.words().empty() ? course::default_course() : arguments.words()[0], terminal);
   grading::Key key = key_in(folder, course, arguments);
   std::vector<UserText> remarks;
   const std::vector<grading::Person> listed = listed_students(arguments, terminal, remarks);

@@ -345,9 +345,12 @@ int act_on_course(const Arguments& arguments, const Terminal& terminal) {
       has_lesson ? student.lesson_called(words.back(), is_named ? kLessonUnknown : kCourseOrLessonUnknown)
                  : nullptr;
   check_course_flags(arguments, has_lesson);
+  // A mistake does not keep students from their lessons.
+  if (arguments.has("--check") && problems.refuse_mistakes()) throw BadInput(std::move(problems));
   if (arguments.has("--check")) return check_whole(*course, problems, dialogue);
   const auto notes =
       arguments.has("--notes") ? course::notes_document(*course, terminal.language, problems) : std::nullopt;
+  if (arguments.has("--notes")) problems.refuse_mistakes();
   if (problems.has_errors()) throw BadInput(std::move(problems));
   if (!problems.empty() && lesson == nullptr) complain(terminal, problems);
 

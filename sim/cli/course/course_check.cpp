@@ -31,6 +31,7 @@ int check_whole(const course::Course& course, const Problems& warnings, const Di
   });
   if (terminal.progress) fmt::print(stderr, "\r\x1b[K");
   course::check_notes(course, problems);
+  if (problems.refuse_mistakes()) throw BadInput(std::move(problems));
   constexpr Text kLabNotRun{
       "The lab {} was read, but not run. Test it with `netsplit lab` and a solution.",
       "La práctica {} se ha leído, pero no ejecutado. Pruébela con `netsplit lab` y una solución."};

@@ -41,13 +41,28 @@ std::string course_file_of(const std::vector<std::string>& words) {
                  say(kCourseUnknownHint, fmt::format("{}", fmt::join(course::shipped_courses(), ", "))));
 }
 
-course::Course course_called(const std::string& word, const Terminal& terminal) {
-  Problems problems;
+namespace {
+
+course::Course read_named_course(const std::string& word, const Terminal& terminal, Problems& problems) {
   // With a second word, the first one cannot be a lesson.
   auto course = course::read_course(course_file_of({word, ""}), problems);
   if (!course) throw BadInput(std::move(problems));
   course::use_programs(*course, terminal.programs);
   return std::move(*course);
+}
+
+}  // namespace
+
+course::Course course_called(const std::string& word, const Terminal& terminal) {
+  Problems warnings;
+  return read_named_course(word, terminal, warnings);
+}
+
+course::Course faultless_course_called(const std::string& word, const Terminal& terminal) {
+  Problems problems;
+  course::Course course = read_named_course(word, terminal, problems);
+  if (problems.refuse_mistakes()) throw BadInput(std::move(problems));
+  return course;
 }
 
 }  // namespace netsplit::cli

@@ -33,6 +33,8 @@ void refuse_folder(const std::string& word);
 std::string course_file_of(const std::vector<std::string>& words);
 /// Reads the course that a word names, and gives it the programs of --program. Throws BadInput.
 course::Course course_called(const std::string& word, const Terminal& terminal);
+/// The same, but it also throws for a mistake, which the course's author must correct first.
+course::Course faultless_course_called(const std::string& word, const Terminal& terminal);
 
 /// Returns the exit code. `warnings` are those of reading the course.
 int check_whole(const course::Course& course, const Problems& warnings, const Dialogue& dialogue);

@@ -23,9 +23,8 @@
 #include "sim/report/report.hpp"
 #include "sim/report/report_json.hpp"
 #include "sim/report/report_text.hpp"
-#include "sim/report/warnings/advice.hpp"
-#include "sim/report/warnings/model_check.hpp"
 #include "sim/run/called.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/trace/output_file.hpp"
 
 namespace netsplit::cli {
@@ -66,7 +65,8 @@ TextOptions text_options(const Arguments& arguments, const Terminal& terminal) {
 }
 
 /// Prints each reason why it does not.
-bool passes_strict(const Simulation& simulation, const RunReport& report, const Terminal& terminal) {
+bool passes_strict(const Simulation& simulation, const RunReport& report, const Problems& advice,
+                   const Terminal& terminal) {
   for (const RunReport::Fault& fault : report.faults)
     if (!fault.ruled_out && !fault.receipt.touched())
       complain(terminal, printable(with_because(say(kRunIdleFault, fault.title),
@@ -74,10 +74,9 @@ bool passes_strict(const Simulation& simulation, const RunReport& report, const 
                                        .in(terminal.language)));
   for (const UserText& warning : report.warnings)
     complain(terminal, "--strict: " + printable(plain_names(warning.in(terminal.language))));
-  const std::size_t mistakes = check_model(simulation.blueprint()).count();
-  if (mistakes != 0)
-    complain(terminal, "--strict: " + format(terminal.language, sentence::model_warnings, mistakes));
-  return !report.has_idle_fault() && report.warnings.empty() && mistakes == 0;
+  if (!advice.empty())
+    complain(terminal, "--strict: " + format(terminal.language, sentence::model_warnings, advice.count()));
+  return !report.has_idle_fault() && report.warnings.empty() && advice.empty();
 }
 
 void write_plot(const RunReport& report, const Arguments& arguments, const Terminal& terminal) {
@@ -99,10 +98,10 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   check_predict_flags(path, arguments);
   const ScenarioFile file = configured_scenario(path, arguments, terminal, overrides);
   for (const std::string& settings : arguments.values("--config")) check_outputs_keep(settings, arguments);
-  const auto blueprint = load(file, overrides, limits_of(arguments), terminal);
-  check_outputs_keep(blueprint->scenario.topology_file, arguments);
   Problems advice;
-  advise(*blueprint, advice);
+  const auto blueprint = load(file, overrides, limits_of(arguments), terminal, advice);
+  check_outputs_keep(blueprint->scenario.topology_file, arguments);
+  advice.add(advice_for(*blueprint));
   if (!advice.empty()) complain(terminal, advice);
   if (arguments.has("--predict")) predict_run(blueprint, arguments, terminal);
 
@@ -140,7 +139,7 @@ int run(const Arguments& arguments, const Terminal& terminal) {
   if (has_text && arguments.has("--legend")) print(terminal, "\n" + legend_text(terminal.language));
 
   if (signal != 0) return exit_code::interrupted(signal);
-  if (arguments.has("--strict") && !passes_strict(explainer.simulation(), report, terminal))
+  if (arguments.has("--strict") && !passes_strict(explainer.simulation(), report, advice, terminal))
     return exit_code::not_as_stated;
   return report.all_as_stated() ? exit_code::as_stated : exit_code::not_as_stated;
 }
@@ -192,8 +191,7 @@ Command run_command() {
       {"--strict",
        "",
        "",
-       {"exit with 1 for a wrong model or an idle fault",
-        "termina con 1 si hay avisos o fallos sin efecto"}}};
+       {"exit with 1 for a warning or an idle fault", "sale con 1 por un aviso o un fallo sin efecto"}}};
   command.flags.insert(command.flags.end(), own.begin(), own.end());
   command.common_flags = {"--seed",   "--set",   "--variant", "--program", "--config",  "--json", "--details",
                           "--legend", "--quiet", "--strict",  "--svg",     "--diagram", "--plot", "--trace"};

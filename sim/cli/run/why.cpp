@@ -9,7 +9,7 @@
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/explain/explainer.hpp"
 #include "sim/explain/parse_question.hpp"
-#include "sim/report/warnings/model_check.hpp"
+#include "sim/run/model/model_check.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -40,7 +40,7 @@ void hide_details(Explanation& explanation, const Terminal& terminal) {
 int why(const Arguments& arguments, const Terminal& terminal) {
   check_output_paths(arguments.words()[0], arguments);
   const auto plain = load(arguments.words()[0], overrides_of(arguments), limits_of(arguments), terminal);
-  if (const Problems mistakes = check_model(*plain); !mistakes.empty()) complain(terminal, mistakes);
+  if (const Problems advice = advice_for(*plain); !advice.empty()) complain(terminal, advice);
   const bool is_json = arguments.has("--json");
   Explainer explainer(is_json           ? plain
                       : terminal.colour ? with_marked_names(*plain)

@@ -170,11 +170,17 @@ std::vector<std::string> given_overrides(const Overrides& overrides) {
 }
 
 std::shared_ptr<const Blueprint> load(const ScenarioFile& file, const Overrides& overrides,
+                                      const RunLimits& limits, const Terminal& terminal, Problems& warnings) {
+  auto blueprint = file.blueprint(registry_with(terminal.programs), overrides, limits, warnings);
+  if (!blueprint) throw BadInput(std::move(warnings));
+  return blueprint;
+}
+
+std::shared_ptr<const Blueprint> load(const ScenarioFile& file, const Overrides& overrides,
                                       const RunLimits& limits, const Terminal& terminal) {
-  Problems problems;
-  auto blueprint = file.blueprint(registry_with(terminal.programs), overrides, limits, problems);
-  if (!blueprint) throw BadInput(std::move(problems));
-  if (!problems.empty()) complain(terminal, problems);
+  Problems warnings;
+  auto blueprint = load(file, overrides, limits, terminal, warnings);
+  if (!warnings.empty()) complain(terminal, warnings);
   return blueprint;
 }
 

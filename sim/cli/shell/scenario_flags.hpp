@@ -34,6 +34,9 @@ std::shared_ptr<const Blueprint> load(const std::string& path, const Overrides& 
                                       const RunLimits& limits, const Terminal& terminal);
 std::shared_ptr<const Blueprint> load(const ScenarioFile& file, const Overrides& overrides,
                                       const RunLimits& limits, const Terminal& terminal);
+/// The same, but it adds the warnings to `warnings`, and prints nothing.
+std::shared_ptr<const Blueprint> load(const ScenarioFile& file, const Overrides& overrides,
+                                      const RunLimits& limits, const Terminal& terminal, Problems& warnings);
 
 /// The command that repeats a run.
 std::string replay_line(const Terminal& terminal, const std::string& file, const Overrides& overrides,

@@ -29,10 +29,14 @@ std::vector<UserText> Actor::refuse(const Config& config, const Surroundings&) {
   return refusals;
 }
 
+std::vector<Mismatch> Actor::mismatches(const Config& config, const Surroundings&) {
+  if (!config.calls.empty() || !std::holds_alternative<resilience::BreakerSettings>(config.breaker))
+    return {};
+  return {{say(kNothingToGuard), {}}};
+}
+
 std::vector<UserText> Actor::advise(const Config& config, const Surroundings&) {
   std::vector<UserText> advice;
-  if (config.calls.empty() && std::holds_alternative<resilience::BreakerSettings>(config.breaker))
-    advice.push_back(say(kNothingToGuard));
   if (config.failures.value >= 1.0) advice.push_back(say(kNeverWell));
   return advice;
 }

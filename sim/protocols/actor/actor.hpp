@@ -90,6 +90,7 @@ struct Actor {
 
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
   static void observe(Observed<Actor>& o);
 
  private:

@@ -71,12 +71,18 @@ std::vector<UserText> Gossiper::refuse(const Config& config, const Surroundings&
   return {say(kNoDistances)};
 }
 
-std::vector<UserText> Gossiper::advise(const Config& config, const Surroundings& around) {
+std::vector<UserText> Gossiper::advise(const Config&, const Surroundings& around) {
   std::vector<UserText> advice;
   if (around.nodes < 2) advice.push_back(say(kNobodyElse));
-  if (config.known == Judged::round && config.phase != Phase::lock_step) advice.push_back(say(kTogether));
-  if (config.hunts != 0 && config.connections == 0) advice.push_back(say(kNobodyBusy));
   return advice;
+}
+
+std::vector<Mismatch> Gossiper::mismatches(const Config& config, const Surroundings&) {
+  std::vector<Mismatch> found;
+  if (config.known == Judged::round && config.phase != Phase::lock_step)
+    found.push_back({say(kTogether), {}});
+  if (config.hunts != 0 && config.connections == 0) found.push_back({say(kNobodyBusy), {}});
+  return found;
 }
 
 void Gossiper::observe(Observed<Gossiper>& o) {

@@ -90,6 +90,7 @@ struct Gossiper : Broadcasting {
   void on_message(Context<Gossiper>& ctx, NodeId from, const gossip::Lacks& lacks);
 
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static void observe(Observed<Gossiper>& o);
 

@@ -38,11 +38,16 @@ std::vector<UserText> Heartbeat::advise(const Config& config, const Surroundings
       interval = std::min(interval, other->interval);
   if (config.timeout <= interval)
     advice.push_back(say(kSuspectsAll, duration_text(config.timeout), duration_text(interval)));
-  if (config.broken_lane == BrokenLane::suspects && config.lane.none()) advice.push_back(say(kNoLane));
-  if (config.connection && config.lane.none()) advice.push_back(say(kNoConnection));
-  if (config.clock == SilenceClock::wall && config.alive_on == SignOfLife::any_traffic)
-    advice.push_back(say(kClockOfBeats));
   return advice;
+}
+
+std::vector<Mismatch> Heartbeat::mismatches(const Config& config, const Surroundings&) {
+  std::vector<Mismatch> found;
+  if (config.broken_lane == BrokenLane::suspects && config.lane.none()) found.push_back({say(kNoLane), {}});
+  if (config.connection && config.lane.none()) found.push_back({say(kNoConnection), {}});
+  if (config.clock == SilenceClock::wall && config.alive_on == SignOfLife::any_traffic)
+    found.push_back({say(kClockOfBeats), {}});
+  return found;
 }
 
 void Heartbeat::on_start(Context<Heartbeat>& ctx) {

@@ -148,6 +148,7 @@ struct Heartbeat : FailureDetector {
   }
 
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
 
   /// Counts for each watched pair its last sign of life, a timer and its event, a beat under way. As
   /// measured.

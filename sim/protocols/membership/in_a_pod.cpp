@@ -37,8 +37,7 @@ void ClusterMembership::update_pod(Ctx& ctx) const {
   if (older < 3) ctx.request(k8s::SetDeletionCost{10'000 - 100 * older});
 }
 
-std::vector<Mismatch> ClusterMembership::discovery_mismatches(const Config& config,
-                                                              const Surroundings& around) {
+std::vector<UserText> ClusterMembership::advise(const Config& config, const Surroundings& around) {
   constexpr Text kTooManyPoints{
       "required-contact-point-nr is {0}, but only {1} {1:node starts|nodes start}, so no cluster forms until more do",
       "required-contact-point-nr es {0}, pero solo {1:arranca|arrancan} {1} {1:nodo|nodos}, así que no se forma ningún clúster hasta que arranquen más"};
@@ -62,17 +61,20 @@ std::vector<Mismatch> ClusterMembership::discovery_mismatches(const Config& conf
   const auto* const bootstrap = std::get_if<BootstrapSettings>(&config.discovery);
   if (bootstrap == nullptr) {
     if (controller == nullptr || set != nullptr || !config.seed_nodes.empty()) return {};
-    return {{say(kSeedsMove), say(kSetIt, R"("discovery": "bootstrap")")}};
+    return {with_remedy(say(kSeedsMove), say(kSetIt, R"("discovery": "bootstrap")"))};
   }
   const std::uint32_t starting = controller != nullptr ? controller->replicas : around.nodes;
   if (bootstrap->required_contact_point_nr > starting)
-    return {{say(kTooManyPoints, bootstrap->required_contact_point_nr, starting), say(kFewerPoints)}};
+    return {
+        with_remedy(say(kTooManyPoints, bootstrap->required_contact_point_nr, starting), say(kFewerPoints))};
   if (controller == nullptr || !std::holds_alternative<HttpGetProbe>(pod->readiness_probe)) return {};
-  if (bootstrap->ready_only) return {{say(kNeverReady, "ready-only"), say(kSetIt, R"("ready-only": false)")}};
+  if (bootstrap->ready_only)
+    return {with_remedy(say(kNeverReady, "ready-only"), say(kSetIt, R"("ready-only": false)"))};
   if (set == nullptr || set->pod_management_policy == k8s::StatefulSet::Policy::parallel ||
       bootstrap->required_contact_point_nr == 1)
     return {};
-  return {{say(kNeverReady, "ordered-ready"), say(kSetIt, R"("pod-management-policy": "parallel")")}};
+  return {
+      with_remedy(say(kNeverReady, "ordered-ready"), say(kSetIt, R"("pod-management-policy": "parallel")"))};
 }
 
 }  // namespace netsplit::membership

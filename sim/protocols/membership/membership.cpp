@@ -222,7 +222,7 @@ std::vector<Mismatch> ClusterMembership::mismatches(const Config& config, const 
   const Deployment& deployment = *around.deployment;
   if (config.seed_nodes.size() < 2 || deployment.never_starts(around.first) ||
       !deployment.never_starts(config.seed_nodes.front()))
-    return discovery_mismatches(config, around);
+    return {};
   return {{say(kNoFounder, deployment.name(config.seed_nodes.front())), say(kOtherSeeds)}};
 }
 

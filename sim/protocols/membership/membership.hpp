@@ -168,6 +168,7 @@ struct ClusterMembership : Membership, ClusterView {
   using Ctx = Context<ClusterMembership>;
 
   static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+  static std::vector<UserText> advise(const Config& config, const Surroundings& around);
 
   void on_start(Ctx& ctx);
   void on_timer(Ctx& ctx, Timer timer, About subject);
@@ -228,7 +229,6 @@ struct ClusterMembership : Membership, ClusterView {
   // Deploys: in_a_pod.cpp.
   static std::uint32_t own_version(Ctx& ctx);
   void update_pod(Ctx& ctx) const;
-  static std::vector<Mismatch> discovery_mismatches(const Config& config, const Surroundings& around);
 
   // Getting in: joining.cpp.
   void begin_joining(Ctx& ctx);

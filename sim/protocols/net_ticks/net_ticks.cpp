@@ -19,8 +19,8 @@ constexpr Text kNeedsName{"net-ticks needs a name for its connection: write \"la
 
 }  // namespace
 
-std::vector<UserText> NetTicks::advise(const Config& config, const Surroundings&) {
-  if (config.lane.none()) return {say(kNeedsName)};
+std::vector<Mismatch> NetTicks::mismatches(const Config& config, const Surroundings&) {
+  if (config.lane.none()) return {{say(kNeedsName), {}}};
   return {};
 }
 

@@ -124,7 +124,7 @@ struct NetTicks : FailureDetector {
   static Reaction reaction(const Config& config) {
     return {.within = config.tick_time + tick(config), .shown = {{"suspects", Reaction::Calm::nobody}}};
   }
-  static std::vector<UserText> advise(const Config& config, const Surroundings& around);
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
 
   bool suspects(NodeId peer) const override { return contains(suspected_, peer); }
   NodeSet suspected() const override { return suspected_; }

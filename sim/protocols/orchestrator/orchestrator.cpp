@@ -61,7 +61,7 @@ void Orchestrator::Config::fields(Fields<Config>& f) {
       .may_raise();
 }
 
-std::vector<Mismatch> Orchestrator::mismatches(const Config&, const Surroundings& around) {
+std::vector<UserText> Orchestrator::advise_on_place(const Surroundings& around) {
   constexpr Text kOnPrimary{
       "it runs only on the primary, so it fails with the node that it should replace",
       "solo se ejecuta en el primario, así que cae junto con el nodo al que debería sustituir"};
@@ -74,20 +74,22 @@ std::vector<Mismatch> Orchestrator::mismatches(const Config&, const Surroundings
   const Deployment& deployment = *around.deployment;
   const auto has_one_too = [&](NodeId node) { return node > around.first && deployment.runs(node, name); };
   if (around.nodes > 1 && std::ranges::none_of(deployment.groups(), has_one_too))
-    return {{say(kSeveral, around.nodes), say(kOnlyOne)}};
+    return {with_remedy(say(kSeveral, around.nodes), say(kOnlyOne))};
   for (const NodeId node : deployment.groups()) {
     if (!deployment.serves(node, failover::Port::name)) continue;
-    if (around.nodes == 1 && node == around.first) return {{say(kOnPrimary), say(kOwnNode)}};
+    if (around.nodes == 1 && node == around.first) return {with_remedy(say(kOnPrimary), say(kOwnNode))};
     break;
   }
   return {};
 }
 
-std::vector<UserText> Orchestrator::advise(const Config& config, const Surroundings&) {
-  const Duration least = 2 * config.ask_every;
-  if (config.patience >= least) return {};
-  return {
-      say(kImpatient, duration_text(config.patience), duration_text(config.ask_every), duration_text(least))};
+std::vector<UserText> Orchestrator::advise(const Config& config, const Surroundings& around) {
+  std::vector<UserText> advice;
+  if (around.deployment != nullptr) advice = advise_on_place(around);
+  if (const Duration least = 2 * config.ask_every; config.patience < least)
+    advice.push_back(say(kImpatient, duration_text(config.patience), duration_text(config.ask_every),
+                         duration_text(least)));
+  return advice;
 }
 
 void Orchestrator::on_start(Ctx& ctx) {

@@ -96,7 +96,7 @@ struct Orchestrator {
   enum class Timer : std::uint8_t { ask, patience };
   static constexpr std::string_view timer_names[] = {"ask", "patience"};
 
-  static std::vector<Mismatch> mismatches(const Config&, const Surroundings& around);
+  static std::vector<UserText> advise_on_place(const Surroundings& around);
 
   void on_start(Context<Orchestrator>& ctx);
   void on_configured(Context<Orchestrator>& ctx);

@@ -128,7 +128,7 @@ std::vector<UserText> Patroni::refuse(const Config&, const Surroundings& around)
   return errors;
 }
 
-std::vector<UserText> Patroni::advise(const Config& config, const Surroundings&) {
+std::vector<UserText> Patroni::advise_on_timers(const Config& config) {
   constexpr Text kShortTtl{
       "Patroni requires loop_wait + 2 × retry_timeout ≤ ttl. Raise ttl to {}, or lower the other two",
       "Patroni exige loop_wait + 2 × retry_timeout ≤ ttl. Suba ttl a {} o baje los otros dos"},
@@ -148,11 +148,17 @@ std::vector<UserText> Patroni::advise(const Config& config, const Surroundings&)
               duration_text(used.retry_timeout))};
 }
 
-std::vector<Mismatch> Patroni::mismatches(const Config& config, const Surroundings& around) {
+std::vector<UserText> Patroni::advise(const Config& config, const Surroundings&) {
+  constexpr Text kNeedsMode{"{} alone has no effect; set synchronous-mode too",
+                            "{} no tiene efecto por sí solo; active también synchronous-mode"};
+  std::vector<UserText> advice = advise_on_timers(config);
   if ((config.synchronous_mode_strict || config.quorum_commit) && !config.synchronous_mode)
-    return {{say(Text{"{} alone has no effect", "{} no tiene efecto por sí solo"},
-                 config.quorum_commit ? "quorum-commit" : "synchronous-mode-strict"),
-             say(Text{"set synchronous-mode too", "active también synchronous-mode"})}};
+    advice.insert(advice.begin(),
+                  say(kNeedsMode, config.quorum_commit ? "quorum-commit" : "synchronous-mode-strict"));
+  return advice;
+}
+
+std::vector<Mismatch> Patroni::mismatches(const Config&, const Surroundings& around) {
   if (around.nodes < around.deployment->nodes_serving(admin::Port::name))
     return {{say(Text{"a server has no agent", "hay un servidor sin agente"}),
              say(Text{"run patroni on the host of each server",

@@ -77,6 +77,7 @@ struct Patroni {
 
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
+  static std::vector<UserText> advise_on_timers(const Config& config);
   static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
   static Reaction reaction(const Config& config) {
     const Config::Timers timers = config.timers();

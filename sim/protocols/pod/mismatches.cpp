@@ -145,7 +145,7 @@ std::vector<Mismatch> Pod::mismatches(const Config& config, const Surroundings& 
     for (Mismatch& one : found) one.what = say(kPodsBypassed);
   }
   const std::string& top = deployment.layers(around.first).back().protocol->name;
-  // A container below its pod has a warning of its own.
+  // A container below its pod is reported for its order.
   if (top == name && deployment.uses(around.first, Container::name)) return found;
   if (top == name) return {{say(kPodIsEmpty), say(kPodIsEmptyFix)}};
   if (const std::string& bottom = deployment.layers(around.first).front().protocol->name; bottom != name)

@@ -110,7 +110,7 @@ void PrimaryBackup::on_message(Ctx& ctx, NodeId from, const CatchUp& catch_up) {
   else ctx.send(from, State{durable.epoch, log});
 }
 
-std::vector<Mismatch> PrimaryBackup::mismatches(const Config&, const Surroundings& around) {
+std::vector<UserText> PrimaryBackup::advise(const Config&, const Surroundings& around) {
   return partial_monitoring(around);
 }
 

@@ -96,7 +96,7 @@ struct PrimaryBackup {
 
   PrimaryBackup(const Config& config, const Durable& saved);
 
-  static std::vector<Mismatch> mismatches(const Config&, const Surroundings& around);
+  static std::vector<UserText> advise(const Config&, const Surroundings& around);
 
   void on_start(Context<PrimaryBackup>& ctx);
   void on_configured(Context<PrimaryBackup>& ctx);

@@ -205,6 +205,7 @@ struct PrimaryReplica {
   void on_command(Context<PrimaryReplica>& ctx, const Start&) { launch(ctx); }
 
   static std::vector<UserText> advise(const Config& config, const Surroundings& around);
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   std::optional<KeptWrites> kept_writes() const {
     KeptWrites kept = durable.log.writes();

@@ -138,11 +138,18 @@ std::vector<UserText> PrimaryReplica::advise(const Config& config, const Surroun
   const auto* const semi = std::get_if<SemiSync>(&config.replication);
   if (semi != nullptr && semi->replicas > others)
     advice.push_back(say(kAlwaysLate, semi->replicas, others, others));
-  if (config.reads == Reads::own_writes && !config.forwards_writes) advice.push_back(say(kKnowsNoWrites));
-  if (config.min_replicas_to_write > 0 && config.engine != Engine::redis) advice.push_back(say(kOnlyRedis));
-  if (config.engine == Engine::redis && std::holds_alternative<Sync>(config.replication))
-    advice.push_back(say(kRedisCannotWait));
   return advice;
+}
+
+std::vector<Mismatch> PrimaryReplica::mismatches(const Config& config, const Surroundings&) {
+  std::vector<Mismatch> found;
+  if (config.reads == Reads::own_writes && !config.forwards_writes)
+    found.push_back({say(kKnowsNoWrites), {}});
+  if (config.min_replicas_to_write > 0 && config.engine != Engine::redis)
+    found.push_back({say(kOnlyRedis), {}});
+  if (config.engine == Engine::redis && std::holds_alternative<Sync>(config.replication))
+    found.push_back({say(kRedisCannotWait), {}});
+  return found;
 }
 
 void PrimaryReplica::badge(const PrimaryReplica& self, Badge& b) {

@@ -157,7 +157,7 @@ struct QuorumStore {
   void on_message(Context<QuorumStore>& ctx, NodeId from, const quorum_store::HandOver& over);
   void on_message(Context<QuorumStore>& ctx, NodeId from, const quorum_store::HandedOver& over);
 
-  static std::vector<UserText> advise(const Config& config, const Surroundings& around);
+  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static void observe(Observed<QuorumStore>& o);
   HeldValues held_values() const {

@@ -126,14 +126,14 @@ std::vector<UserText> QuorumStore::refuse(const Config& config, const Surroundin
   return refusals;
 }
 
-std::vector<UserText> QuorumStore::advise(const Config& config, const Surroundings& around) {
-  std::vector<UserText> advice;
+std::vector<Mismatch> QuorumStore::mismatches(const Config& config, const Surroundings& around) {
+  std::vector<Mismatch> found;
   if (config.replicas > around.nodes)
-    advice.push_back(say(kFewNodes, config.replicas, around.nodes, around.nodes));
+    found.push_back({say(kFewNodes, config.replicas, around.nodes, around.nodes), {}});
   if (config.sloppy && replicas_among(config, around.nodes) == around.nodes)
-    advice.push_back(say(kNoStandIns));
-  if (config.blocking_repair && !config.read_repair) advice.push_back(say(kRepairsNothing));
-  return advice;
+    found.push_back({say(kNoStandIns), {}});
+  if (config.blocking_repair && !config.read_repair) found.push_back({say(kRepairsNothing), {}});
+  return found;
 }
 
 void QuorumStore::badge(const QuorumStore& self, Badge& b) {

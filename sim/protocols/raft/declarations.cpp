@@ -234,7 +234,15 @@ std::vector<UserText> Raft::refuse(const Config& config, const Surroundings& aro
   return {};
 }
 
-std::vector<Mismatch> Raft::mismatches(const Config& config, const Surroundings& around) {
+std::vector<Mismatch> Raft::mismatches(const Config& config, const Surroundings&) {
+  constexpr Text kBothKinds{"a server is in both voters and learners, and has no vote",
+                            "un servidor figura en voters y en learners, y no tiene voto"};
+  constexpr Text kOneKind{"remove it from one of them", "quítelo de una de las dos listas"};
+  if (set_intersection(config.voters, config.learners).empty()) return {};
+  return {{say(kBothKinds), say(kOneKind)}};
+}
+
+std::vector<UserText> Raft::advise(const Config& config, const Surroundings& around) {
   constexpr Text kOtherVoters{"{} starts with other voters, so two majorities may not overlap",
                               "{} arranca con otros votantes, así que dos mayorías podrían no solaparse"};
   constexpr Text kSameVoters{"give all groups of a cluster the same \"voters\" and \"learners\"",
@@ -247,17 +255,14 @@ std::vector<Mismatch> Raft::mismatches(const Config& config, const Surroundings&
                                "sin check-quorum, la concesión de un líder no acaba nunca"};
   constexpr Text kCheckQuorum{"set \"check-quorum\": true, or \"reads\": \"index\"",
                               "ponga \"check-quorum\": true, o \"reads\": \"index\""};
-  constexpr Text kBothKinds{"a server is in both voters and learners, and has no vote",
-                            "un servidor figura en voters y en learners, y no tiene voto"};
-  constexpr Text kOneKind{"remove it from one of them", "quítelo de una de las dos listas"};
   constexpr Text kRareHeartbeats{"a single lost heartbeat can start an election",
                                  "un solo latido perdido puede provocar una elección"};
   constexpr Text kFiveHeartbeats{"make election-timeout five to ten times heartbeat-interval",
                                  "ponga un election-timeout de cinco a diez veces heartbeat-interval"};
-  if (!set_intersection(config.voters, config.learners).empty()) return {{say(kBothKinds), say(kOneKind)}};
   if (config.election_timeout > config.heartbeat && config.election_timeout < 2 * config.heartbeat)
-    return {{say(kRareHeartbeats), say(kFiveHeartbeats)}};
-  if (config.reads == Reads::lease && !config.checks_quorum) return {{say(kEndlessLease), say(kCheckQuorum)}};
+    return {with_remedy(say(kRareHeartbeats), say(kFiveHeartbeats))};
+  if (config.reads == Reads::lease && !config.checks_quorum)
+    return {with_remedy(say(kEndlessLease), say(kCheckQuorum))};
   for (const NodeId node : around.deployment->groups()) {
     const Config* const other = around.deployment->config<Raft>(node);
     if (other == nullptr || node >= around.first ||
@@ -265,11 +270,20 @@ std::vector<Mismatch> Raft::mismatches(const Config& config, const Surroundings&
       continue;
     if (config.voters.empty() || other->voters.empty() ||
         !set_intersection(config.voters, other->voters).empty())
-      return {{say(kOtherVoters, around.deployment->name(node)), say(kSameVoters)}};
+      return {with_remedy(say(kOtherVoters, around.deployment->name(node)), say(kSameVoters))};
   }
   if (config.voters.empty() && around.at_start + config.learners.size() < around.nodes)
-    return {{say(kAbsentVoters), say(kNameVoters)}};
+    return {with_remedy(say(kAbsentVoters), say(kNameVoters))};
   return {};
+}
+
+HeldValues Raft::held_values() const {
+  HeldValues held;
+  const Log& log = durable.server.log();
+  for (Index index = log.base() + 1; index <= log.last().index; ++index)
+    if (const Entry& entry = log.at(index); entry.has_command())
+      held.emplace_back(entry.command.key, entry.command.value);
+  return held;
 }
 
 Reaction Raft::reaction(const Config& config) { return {config.longest_election_timeout(), {}}; }

@@ -147,7 +147,10 @@ struct Raft final : consensus::Service {
 
   static std::vector<UserText> refuse(const Config& config, const Surroundings& around);
   static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+  static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static Reaction reaction(const Config& config);
+  /// The commands in its log. After a restart, the store above may not have applied them yet.
+  HeldValues held_values() const;
   static void observe(Observed<Raft>& o);
   static void badge(const Raft& self, Badge& b);
   static void views(Views<Raft>& v);

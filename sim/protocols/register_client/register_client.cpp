@@ -21,7 +21,7 @@ constexpr Text kNoStore{"nothing there serves registers: name in `servers` nodes
                         "allí nada guarda registros: nombre en `servers` nodos con un almacén"};
 }  // namespace
 
-std::vector<Mismatch> RegisterClient::mismatches(const Config& config, const Surroundings& around) {
+std::vector<UserText> RegisterClient::advise(const Config& config, const Surroundings& around) {
   constexpr Text kTwoStores{"its servers run {0} and {1}, which share no data",
                             "sus servidores ejecutan {0} y {1}, que no comparten datos"};
   constexpr Text kOneStore{"name the nodes of one store in \"servers\"",
@@ -35,7 +35,7 @@ std::vector<Mismatch> RegisterClient::mismatches(const Config& config, const Sur
         if (port.name == RegisterPort::name && (store == nullptr || !port.gives_way)) store = layer.protocol;
     if (first == nullptr) first = store;
     if (store != nullptr && store != first)
-      return {{say(kTwoStores, first->name, store->name), say(kOneStore)}};
+      return {with_remedy(say(kTwoStores, first->name, store->name), say(kOneStore))};
   }
   return {};
 }

@@ -119,7 +119,7 @@ struct RegisterClient {
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;
   static constexpr const auto& spanish_operations = kSpanishRegisterOperations;
 
-  static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+  static std::vector<UserText> advise(const Config& config, const Surroundings& around);
 
   void on_start(Context<RegisterClient>& ctx);
   void on_configured(Context<RegisterClient>& ctx);

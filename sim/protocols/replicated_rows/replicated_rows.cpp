@@ -31,7 +31,7 @@ Cell unpacked_cell(std::int64_t value) { return {static_cast<std::int32_t>(value
 
 }  // namespace
 
-std::vector<Mismatch> ReplicatedRows::mismatches(const NoConfig&, const Surroundings& around) {
+std::vector<UserText> ReplicatedRows::advise(const NoConfig&, const Surroundings& around) {
   constexpr Text kNoFailover{"the database does not follow the failovers of {}",
                              "la base de datos no sigue las conmutaciones de «{}»"};
   constexpr Text kUseClient{
@@ -40,7 +40,7 @@ std::vector<Mismatch> ReplicatedRows::mismatches(const NoConfig&, const Surround
   const Deployment& deployment = *around.deployment;
   for (const NodeId node : deployment.groups())
     if (deployment.runs(node, "orchestrator"))
-      return {{say(kNoFailover, deployment.name(node)), say(kUseClient)}};
+      return {with_remedy(say(kNoFailover, deployment.name(node)), say(kUseClient))};
   return {};
 }
 

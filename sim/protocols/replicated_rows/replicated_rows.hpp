@@ -37,7 +37,7 @@ struct ReplicatedRows : RowReplication {
   static constexpr std::string_view spanish_history = kSpanishRegisterHistory;
   static constexpr const auto& spanish_operations = kSpanishRegisterOperations;
 
-  static std::vector<Mismatch> mismatches(const NoConfig&, const Surroundings& around);
+  static std::vector<UserText> advise(const NoConfig&, const Surroundings& around);
 
   void on_start(Context<ReplicatedRows>& ctx);
   void on_request(Context<ReplicatedRows>& ctx, const ShipRows& request);

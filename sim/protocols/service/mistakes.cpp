@@ -90,6 +90,14 @@ std::string quoted_names(const std::vector<Named>& all) {
   return names.empty() ? "{}" : names;
 }
 
+bool is_replicated_in(const Deployment& deployment, NodeId node) {
+  return deployment.runs(node, "primary-replica");
+}
+
+NodeSet databases_of(const Settings& settings, const Surroundings& around) {
+  return settings.database.empty() ? nodes_of({{around.first, around.count}}) : settings.database;
+}
+
 class Inspection {
  public:
   Inspection(const Settings& settings, const Surroundings& around)
@@ -280,9 +288,9 @@ class Inspection {
 
 }  // namespace
 
-std::vector<Mismatch> Service::mismatches(const Config& config, const Surroundings& around) {
+std::vector<UserText> Service::advise(const Config& config, const Surroundings& around) {
   const Deployment& deployment = *around.deployment;
-  const auto is_replicated = [&](NodeId node) { return deployment.runs(node, "primary-replica"); };
+  const auto is_replicated = [&](NodeId node) { return is_replicated_in(deployment, node); };
   bool writes = false;
   for (const Operation& operation : config.operations)
     for (const Step& step : operation.steps)
@@ -291,24 +299,26 @@ std::vector<Mismatch> Service::mismatches(const Config& config, const Surroundin
             writes = writes || (requires { does.table; } && !std::is_same_v<Does, Read>);
           },
           step.does);
-  std::vector<Mismatch> found;
-  const NodeSet databases =
-      config.database.empty() ? nodes_of({{around.first, around.count}}) : config.database;
-  if (writes && std::ranges::any_of(databases, is_replicated)) {
-    const std::vector<NodeId> groups = deployment.groups();
-    const NodeId primary = *std::ranges::find_if(groups, is_replicated);
-    const auto replica =
-        std::ranges::find_if(databases, [&](NodeId node) { return node != primary && is_replicated(node); });
-    if (replica != databases.end())
-      found.push_back({say(kWritesToReplica, deployment.name(*replica), deployment.name(primary)),
-                       say(kWritesToReplicaFix, deployment.name(primary))});
-  }
+  const NodeSet databases = databases_of(config, around);
+  if (!writes || std::ranges::none_of(databases, is_replicated)) return {};
+  const std::vector<NodeId> groups = deployment.groups();
+  const NodeId primary = *std::ranges::find_if(groups, is_replicated);
+  const auto replica =
+      std::ranges::find_if(databases, [&](NodeId node) { return node != primary && is_replicated(node); });
+  if (replica == databases.end()) return {};
+  return {with_remedy(say(kWritesToReplica, deployment.name(*replica), deployment.name(primary)),
+                      say(kWritesToReplicaFix, deployment.name(primary)))};
+}
+
+std::vector<Mismatch> Service::mismatches(const Config& config, const Surroundings& around) {
+  const Deployment& deployment = *around.deployment;
+  const NodeSet databases = databases_of(config, around);
   for (const NodeId node : config.replicas)
-    if (found.empty() && !contains(databases, node) && deployment.runs(node, sql::Database::name) &&
-        !(is_replicated(node) && is_replicated(databases.front())))
-      found.push_back({say(kIsNoReplica, deployment.name(node), deployment.name(databases.front())),
-                       say(kIsNoReplicaFix)});
-  return found;
+    if (!contains(databases, node) && deployment.runs(node, sql::Database::name) &&
+        !(is_replicated_in(deployment, node) && is_replicated_in(deployment, databases.front())))
+      return {{say(kIsNoReplica, deployment.name(node), deployment.name(databases.front())),
+               say(kIsNoReplicaFix)}};
+  return {};
 }
 
 std::vector<UserText> mistakes_of(const Settings& settings, const Surroundings& around) {

@@ -147,6 +147,7 @@ struct Service {
     return mistakes_of(config, around);
   }
   static std::vector<Mismatch> mismatches(const Config& config, const Surroundings& around);
+  static std::vector<UserText> advise(const Config& config, const Surroundings& around);
   static void observe(Observed<Service>& o);
   static void views(Views<Service>& v);
   static void badge(const Service& self, Badge& b);

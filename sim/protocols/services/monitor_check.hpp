@@ -12,7 +12,7 @@
 namespace netsplit {
 
 /// A mismatch if the detector watches only a part of a ring, and no layer spreads its suspicions.
-inline std::vector<Mismatch> partial_monitoring(const Surroundings& around) {
+inline std::vector<UserText> partial_monitoring(const Surroundings& around) {
   constexpr Text kPartial{
       "its failure detector watches only some nodes, so it never notices the failure of the others",
       "su detector de fallos solo vigila algunos nodos, así que nunca advierte el fallo de los demás"};
@@ -27,7 +27,7 @@ inline std::vector<Mismatch> partial_monitoring(const Surroundings& around) {
   if (deployment.runs(node, "status-news") || deployment.runs(node, "membership")) return {};
   if (is_partial(deployment.config<Heartbeat>(node)) || is_partial(deployment.config<PhiAccrual>(node)) ||
       is_partial(deployment.config<NfdS>(node)) || is_partial(deployment.config<NetTicks>(node)))
-    return {{say(kPartial), say(kWatchAll)}};
+    return {with_remedy(say(kPartial), say(kWatchAll))};
   return {};
 }
 

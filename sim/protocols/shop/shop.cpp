@@ -39,7 +39,7 @@ void Shop::Config::fields(Fields<Config>& f) {
       .may_lower();
 }
 
-std::vector<Mismatch> Shop::mismatches(const Config&, const Surroundings& around) {
+std::vector<UserText> Shop::advise(const Config&, const Surroundings& around) {
   return partial_monitoring(around);
 }
 

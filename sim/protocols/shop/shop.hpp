@@ -147,7 +147,7 @@ struct Shop {
        .conflict = {"both sell the item", "los dos venden el artículo"}}};
   static constexpr causes::Deadline deadlines[] = {{Timer::order}, {Timer::sale}};
 
-  static std::vector<Mismatch> mismatches(const Config&, const Surroundings& around);
+  static std::vector<UserText> advise(const Config&, const Surroundings& around);
 
   void on_start(Context<Shop>& ctx);
   void on_configured(Context<Shop>& ctx);

@@ -43,6 +43,14 @@ Duration least_stable_after(std::uint32_t members) {
 
 std::vector<UserText> SplitBrain::advise(const Config& config, const Surroundings& around) {
   std::vector<UserText> advice = config.strategy.advise(around);
+  constexpr Text kIgnoresStableAfter{
+      "auto-down does not wait for stable-after, but for {}; set auto-down-unreachable-after instead",
+      "auto-down no espera stable-after, sino {}; ajuste en su lugar auto-down-unreachable-after"};
+  if (const auto* timer = config.strategy.as<AutoDown>();
+      timer != nullptr && config.stable_after != Config{}.stable_after &&
+      config.stable_after != timer->auto_down_unreachable_after &&
+      timer->auto_down_unreachable_after == AutoDown{}.auto_down_unreachable_after)
+    advice.push_back(say(kIgnoresStableAfter, duration_text(timer->auto_down_unreachable_after)));
   if (!config.strategy.decide()) return advice;
   // Those who join later count as well: it has to be right for all of them.
   const Duration least = least_stable_after(around.nodes);

@@ -52,9 +52,6 @@ constexpr Text kFailedBeforeCluster{
 constexpr Text kKilledAfterGrace{
     "The shutdown of {} took longer than the \"grace\" of its leave step, so the process was killed.",
     "El apagado de {} duró más que el \"grace\" de su paso leave, así que se mató el proceso."};
-constexpr Text kSupervisorRestarts{
-    "The supervisor of {} restarts a crashed process by itself, so \"for\" has no effect. Crash the host to keep the node down.",
-    "El supervisor de {} reinicia por su cuenta un proceso caído, así que \"for\" no tiene efecto. Para que el nodo siga caído, haga caer la máquina."};
 constexpr Text kWarningAt{"At {0}, {1}", "A los {0}, {1}"};
 constexpr Text kLimitReached{"At {0}, {1} met a limit of the model of {2}. {3}",
                              "A los {0}, {1} llegó a un límite del modelo de {2}. {3}"};
@@ -118,8 +115,8 @@ bool reads_state_of(const NodeSet& members, const Watch& watch) {
 
 UserText untested_history(const Judge& judge) {
   constexpr Text kNothingSucceeded{
-      "No operation succeeded, so expectation {} was not tested. Check that a server answers the clients.",
-      "Ninguna operación tuvo éxito, así que la expectativa {} quedó sin probar. Compruebe que algún servidor responde a los clientes."};
+      "Expectation {} was not tested. Check that the clients send and record the operations that it checks, and that a server answers them.",
+      "La expectativa {} quedó sin probar. Compruebe que los clientes envían y registran las operaciones que comprueba, y que algún servidor les responde."};
   const std::vector<Judgement>& all = judge.judgements();
   const auto untested = std::ranges::find(all, Unreached::nothing_succeeded, &Judgement::unreached);
   return untested == all.end() ? UserText{} : say(kNothingSucceeded, untested - all.begin() + 1);
@@ -140,8 +137,6 @@ std::vector<UserText> run_warnings(const Simulation& simulation) {
                            blueprint.wiring->layers[parcel->layer.index()].name));
   if (oddities.killed != kNobody)
     warnings.push_back(say(kKilledAfterGrace, name_in_sentence(oddities.killed, blueprint)));
-  if (oddities.supervised_downtime != kNobody)
-    warnings.push_back(say(kSupervisorRestarts, name_in_sentence(oddities.supervised_downtime, blueprint)));
   for (const auto& [mark, tally] : simulation.tallies())
     if (const Text& warning = blueprint.protocols[mark.layer.index()]->marks[mark.mark].warning;
         !warning.empty())

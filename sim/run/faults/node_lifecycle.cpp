@@ -138,7 +138,6 @@ void Faults::crash_process(const Parts& parts, NodeId node, FaultId fault, bool 
   }
   if (run.nodes.stopped_from(node) == 1) return;
   run.touch(fault, node);
-  if (fault != kNoFault && run.step_of(fault).lasts) run.oddities.supervised_downtime = node;
   if (loses_disk) run.nodes.set_disk_lost(node, true);
   end_process(parts, node, fault, true);
   parts.calls.make_queued(parts, node);

@@ -62,8 +62,6 @@ struct Oddities {
   SimTime formed_by = kForever;
   /// The first node that `leave` killed at the end of its grace period.
   NodeId killed = kNobody;
-  /// A node whose supervisor restarted its process regardless of a crash's `for`.
-  NodeId supervised_downtime = kNobody;
   struct Limit {
     /// Belongs to the blueprint.
     const ProtocolInfo* protocol = nullptr;

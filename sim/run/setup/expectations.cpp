@@ -1,6 +1,7 @@
 // From what a scenario's author expects to what the judge watches.
 
 #include "sim/base/say.hpp"
+#include "sim/check/final_state.hpp"
 #include "sim/run/setup/blueprint.hpp"
 #include "sim/scenario/reader.hpp"
 #include "sim/scenario/systems.hpp"
@@ -50,8 +51,9 @@ std::shared_ptr<const Vocabulary> vocabulary_of(const Scenario& scenario, std::u
     for (const StackEntry& entry : group.stack)
       layers.push_back(
           {LayerId{layer++}, entry.name, entry.protocol, entry.instance, group.system,
-           systems.name(group,
-                        entry.protocol->held_values != nullptr ? "register" : entry.protocol->history)});
+           systems.name(group, entry.protocol->held_values != nullptr || hides_writes(*entry.protocol)
+                                   ? "register"
+                                   : entry.protocol->history)});
     vocabulary->add_group(group.name, {group.first, group.count}, std::move(layers));
   }
   for (const Step& step : scenario.timeline) vocabulary->add_fault(step.name);
@@ -72,6 +74,7 @@ void report(const Scenario& scenario, const ExpectationError& error, Problems& p
   Problem problem;
   problem.severity = severity;
   problem.file = scenario.file;
+  if (severity == Severity::mistake) problem.on_purpose = word_of(Mistake::impossible_count);
   problem.message = error.error.message;
   problem.hint = error.error.hint;
   const ExpectationSpec::Source* source = nullptr;
@@ -92,7 +95,8 @@ void report(const Scenario& scenario, const ExpectationError& error, Problems& p
 }
 
 /// `at least 70 of all` with five nodes can be read, and often lacks its %.
-void warn_of_too_many(const Scenario& scenario, const Expectations& expectations, Problems& problems) {
+void find_impossible_counts(const Scenario& scenario, const Expectations& expectations, Problems& problems) {
+  if (scenario.on_purpose.contains(Mistake::impossible_count)) return;
   using Count = facts::Quantified::Count;
   for (std::size_t i = 0; i < scenario.expectations.size(); ++i) {
     const auto nothing = [](const Operand&, const facts::Quantified*) {};
@@ -107,7 +111,7 @@ void warn_of_too_many(const Scenario& scenario, const Expectations& expectations
                    ExpectationError::Part::claim,
                    {at == std::string::npos ? 0 : at + 1, say(kNeverThatMany, q.number, there),
                     may_be_share ? say(kShareOfNodesHint, q.number) : UserText{}}},
-                  problems, Severity::warning);
+                  problems, Severity::mistake);
          });
   }
 }
@@ -127,7 +131,7 @@ std::shared_ptr<const Expectations> compile_expectations(const Blueprint& bluepr
   setup.end = blueprint.end();
   auto made = make_expectations(std::move(setup));
   if (made) {
-    warn_of_too_many(scenario, **made, problems);
+    find_impossible_counts(scenario, **made, problems);
     return *made;
   }
   for (const ExpectationError& error : made.error()) report(scenario, error, problems);

@@ -400,13 +400,13 @@ TEST_CASE("names with signs of markup are text in each file that compare writes"
   CHECK(has(text_of(folder / "out/table.csv"), "<b>bold</b> | *cut* 50%,<none>,"));
 }
 
-TEST_CASE("a file whose variant is called base runs with a warning, in compare as in run") {
+TEST_CASE("a file whose variant is called base is refused, in compare as in run") {
   const Folder folder;
   const std::string scenario = folder.file("cut.json", replaced(drawn_cut(), "\"patient\"", "\"base\""));
   for (const char* verb : {"run", "compare", "check"}) {
     const Ended ended = call({verb, scenario, "--lang", "en"});
     INFO(verb << "\n" << ended.out << ended.err);
-    CHECK(ended.code == 0);
+    CHECK(ended.code == 2);
     CHECK(has(unwrapped(ended.out + ended.err), "means the scenario without a variant"));
   }
 }

@@ -37,7 +37,7 @@ TEST_CASE("check finds the files below a directory, in order, and fails with the
   CHECK(call({"check", folder / "empty"}).code == 2);
 }
 
-TEST_CASE("other JSON files of a directory are left out, and counted") {
+TEST_CASE("other JSON files of a directory are left out") {
   const Folder folder;
   folder.file("set/a.JSON", small_scenario());
   folder.file("set/scenario.schema.json", "{\"$id\": \"x\", \"properties\": {}}");
@@ -47,7 +47,7 @@ TEST_CASE("other JSON files of a directory are left out, and counted") {
   INFO(ended.out << ended.err);
   CHECK(ended.code == 0);
   CHECK(ended.out == "2 runs of 1 scenario: all as expected\n");
-  CHECK(has(ended.err, "3 other JSON files are not scenarios and were left out"));
+  CHECK(ended.err.empty());
   folder.file("none/plan.json", R"({"scenarios": ["a.json"]})");
   CHECK(call({"check", folder / "none"}).code == 2);
 }

@@ -96,14 +96,13 @@ TEST_CASE("a lesson in the terminal has the display names of nodes") {
   CHECK_FALSE(has(out, "front"));
 }
 
-TEST_CASE("the check warns of a lesson that is in no weekly plan") {
+TEST_CASE("a plan may leave a lesson out, but it may not name an unknown one") {
   const Classroom room;
-  CHECK(room.ask({"course", "small", "--check"}).err.empty());
   room.folder.file("small/teacher.json", R"({"plans": [{"title": "Short", "weeks": [["cut"]]}]})");
-  const Ended checked = room.ask({"course", "small", "--check"});
-  CHECK(checked.code == 0);
-  CHECK(has(unwrapped(checked.err), "lesson 2 \"patience\" is in no weekly plan"));
-  CHECK_FALSE(has(checked.err, "lesson 1"));
+  CHECK(room.ask({"course", "small", "--check"}).err.empty());
+  room.folder.file("small/teacher.json", R"({"plans": [{"title": "Short", "weeks": [["cut", "gone"]]}]})");
+  CHECK(room.ask({"course", "small", "--check"}).code == 2);
+  CHECK(room.ask({"course", "small"}).code == 0);
 }
 
 TEST_CASE("describe lists the params that a lesson can set") {

@@ -14,7 +14,7 @@ namespace {
 
 /// Five nodes whose entities have a journal; `disk` runs on the side of a and b.
 std::string library(const std::string& disk) {
-  return R"({"length": "2min", "network": {"delay": "1ms"},
+  return R"({"length": "2min", "on-purpose": ["mismatch"], "network": {"delay": "1ms"},
     "nodes": {
       "member": {"names": "a..e", "stack": ["phi-accrual", "membership",
         {"split-brain": {"strategy": "keep-majority", "stable-after": "10s"}}, "replicated-data", "singleton",
@@ -74,7 +74,6 @@ TEST_CASE("a sentence in one language heads the Spanish answer too; its deadline
     "expect": [{"says": "a notices", "eventually": "b in a.suspects", "after": "dies", "within": "5s"}]})");
   const Ended why = call({"why", file, "1", "--lang", "es"});
   CHECK(has(why.out, "1  «a notices»: "));
-  CHECK(has(call({"run", file}).err, "can need"));
   const std::string compared = call({"compare", file, "--over", "timeout=3s,9s", "--seeds", "1..8"}).out;
   INFO(compared);
   CHECK(begins(compared, "Use timeout=3s"));

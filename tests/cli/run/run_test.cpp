@@ -358,9 +358,10 @@ TEST_CASE("a fault that touched nothing is an error under --strict") {
       replaced(small_scenario(), "\"for\": \"10s\"}",
                "\"for\": \"10s\"}, {\"name\": \"late\", \"at\": \"39s\", \"heal\": \"cut\"}");
   const std::string file = folder.file("idle.json", idle);
-  const Ended lenient = call({"run", file});
+  CHECK(call({"run", file}).code == 2);
+  const Ended lenient = call({"run", file, "--set", R"(/on-purpose=["idle-step"])"});
   INFO(lenient.err);
-  const Ended strict = call({"run", file, "--strict"});
+  const Ended strict = call({"run", file, "--set", R"(/on-purpose=["idle-step"])", "--strict"});
   CHECK(lenient.code == 0);
   CHECK(strict.code == 1);
   CHECK(has(strict.err, "late"));

@@ -5,8 +5,8 @@
 #include <string>
 #include <utility>
 
-#include "sim/report/warnings/advice.hpp"
 #include "sim/run/library.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "sim/scenario/json.hpp"
 #include "sim/scenario/reader.hpp"
 #include "tests/support/catch.hpp"
@@ -28,7 +28,8 @@ std::string said_of(const std::string& groups) {
   REQUIRE(scenario);
   const auto blueprint = make_blueprint(std::move(*scenario), 1, {}, problems);
   REQUIRE(blueprint);
-  advise(*blueprint, problems);
+  problems.add(model_mistakes(*blueprint));
+  problems.add(advice_for(*blueprint));
   return problems.to_text(Language::english);
 }
 bool tells(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }

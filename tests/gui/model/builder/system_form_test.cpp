@@ -8,7 +8,7 @@
 #include "gui/model/builder/recipes.hpp"
 #include "gui/model/builder/result_explainer.hpp"
 #include "gui/model/edit/declared_params.hpp"
-#include "sim/report/warnings/model_check.hpp"
+#include "sim/run/model/model_check.hpp"
 #include "tests/gui/model/hand_made.hpp"
 #include "tests/support/catch.hpp"
 
@@ -70,7 +70,7 @@ TEST_CASE("a pod goes below the server that it runs") {
       R"({"length": "9s", "nodes": {"app": {"stack": ["server"]}, "u": {"stack": [{"load": {"targets": "app"}}]}}})"));
   form.write(node(0), "app:add", "pod");
   CHECK(form.at("/nodes/app/stack/0") == "pod");
-  CHECK(check_model(*form.blueprint()).empty());
+  CHECK(model_mistakes(*form.blueprint()).empty());
 }
 
 TEST_CASE("each command that a recipe's form offers gives a valid step") {

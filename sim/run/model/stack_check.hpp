@@ -1,5 +1,5 @@
 #pragma once
-// The rules of check_model() for one configuration of all stacks.
+// The rules of the model check for one configuration of all stacks.
 
 #include <map>
 #include <optional>
@@ -19,6 +19,8 @@ class StackCheck {
 
   /// Requires a layer of the scenario.
   std::vector<Mismatch> mismatches(const Group& group, const StackEntry& entry) const;
+  /// Returns the protocol's advice, and the timeouts below a round trip.
+  std::vector<Mismatch> risks(const Group& group, const StackEntry& entry) const;
   /// Returns the messages of `function`, which is the protocol's `advise` or `refuse` and may be empty.
   std::vector<Mismatch> sentences(const Group& group, const StackEntry& entry,
                                   const decltype(ProtocolInfo::refuse)& function) const;
@@ -33,6 +35,7 @@ class StackCheck {
   std::optional<Mismatch> wrong_target(const NamedNodes& named) const;
   std::optional<Mismatch> circle(const Group& group, const NamedNodes& named) const;
   std::optional<Mismatch> bypass(const Group& group, const NamedNodes& named) const;
+  std::optional<Mismatch> two_systems(const Group& group, const StackEntry& entry) const;
   std::optional<Mismatch> short_timeout(const Group& group, const StackEntry& entry,
                                         const FieldInfo& field) const;
   /// The nodes that answer the layer: its targets, or else those that its needs imply.

@@ -1,13 +1,17 @@
-#include "sim/report/warnings/stack_check.hpp"
+#include "sim/run/model/stack_check.hpp"
+
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <functional>
+#include <set>
 #include <span>
 
+#include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
-#include "sim/report/warnings/missing_protocols.hpp"
+#include "sim/check/history_kind.hpp"
+#include "sim/run/model/missing_protocols.hpp"
 #include "sim/run/setup/wiring.hpp"
-#include "sim/words/words.hpp"
 
 namespace netsplit {
 namespace {
@@ -66,17 +70,26 @@ constexpr Text kHopBypassed{"no node sends to it, because {0} sends directly to 
 constexpr Text kHopBypassedFix{"name {0} in \"{1}\" of {2}", "nombre «{0}» en \"{1}\" de «{2}»"};
 constexpr Text kOneOrOther{"{0} or {1}", "{0} o {1}"};
 
-/// "server, service or sessions". May be empty.
-UserText protocols_that(const std::function<bool(const ProtocolInfo&)>& fits) {
+using ProtocolNames = std::vector<std::string_view>;
+
+ProtocolNames protocols_that(const std::function<bool(const ProtocolInfo&)>& fits) {
   static const Registry registry = make_registry();
-  UserText others, last;
+  ProtocolNames names;
   for (const auto& protocol : registry.all())
-    if (fits(*protocol)) others = joined(others, ", ", std::exchange(last, both(protocol->name)));
-  return others.empty() ? last : say(kOneOrOther, others, last);
+    if (fits(*protocol)) names.emplace_back(protocol->name);
+  return names;
 }
 
-UserText protocols_serving(std::string_view port) {
+ProtocolNames protocols_serving(std::string_view port) {
   return protocols_that([&](const ProtocolInfo& protocol) { return has_name(protocol.serves, port); });
+}
+
+/// "server, service or sessions". May be empty.
+UserText any_protocol_of(const ProtocolNames& names) {
+  if (names.empty()) return {};
+  const std::string last(names.back());
+  if (names.size() == 1) return {last, last};
+  return say(kOneOrOther, fmt::to_string(fmt::join(names.begin(), names.end() - 1, ", ")), last);
 }
 
 bool shares_port(const std::vector<PortInfo>& some, const std::vector<PortInfo>& others) {
@@ -87,11 +100,11 @@ bool shares_port(const std::vector<PortInfo>& some, const std::vector<PortInfo>&
 /// none.
 UserText replacement(const Group& group, std::string_view port) {
   for (const StackEntry& entry : group.stack) {
-    const UserText clashing = protocols_that([&](const ProtocolInfo& server) {
+    const ProtocolNames clashing = protocols_that([&](const ProtocolInfo& server) {
       return has_name(server.serves, port) && shares_port(server.serves, entry.protocol->serves);
     });
-    if (!clashing.empty() && clashing.en == protocols_serving(port).en)
-      return say(kReplaceLayer, entry.name, group.name, clashing);
+    if (!clashing.empty() && clashing == protocols_serving(port))
+      return say(kReplaceLayer, entry.name, group.name, any_protocol_of(clashing));
   }
   return {};
 }
@@ -136,12 +149,20 @@ std::vector<Mismatch> StackCheck::mismatches(const Group& group, const StackEntr
     add(wrong_order(group, entry, service.name));
     add(other_provider(group, entry, service.name));
   }
-  for (const FieldInfo& field : protocol.parameters)
-    if (field.awaits_answer) add(short_timeout(group, entry, field));
   if (!protocol.mismatches) return all;
   const auto one = protocol.make({blueprint_.seed, entry.name, group.first, 1, entry.parameters});
   for (Mismatch& found : protocol.mismatches(one->config(0), surroundings(group, protocol)))
     add(std::move(found));
+  return all;
+}
+
+std::vector<Mismatch> StackCheck::risks(const Group& group, const StackEntry& entry) const {
+  std::vector<Mismatch> all;
+  for (const FieldInfo& field : entry.protocol->parameters)
+    if (auto found = field.awaits_answer ? short_timeout(group, entry, field) : std::nullopt)
+      all.push_back(std::move(*found));
+  if (auto found = two_systems(group, entry)) all.push_back(std::move(*found));
+  all.append_range(sentences(group, entry, entry.protocol->advise));
   return all;
 }
 
@@ -209,7 +230,7 @@ std::optional<Mismatch> StackCheck::wrong_target(const NamedNodes& named) const 
     if (via == nullptr)
       return Mismatch{say(kTargetDoesNotServe, named.field->name, group->name, port),
                       how_to_serve(port, *group)};
-    // Otherwise the forwarding layer has its own warning.
+    // Otherwise the forwarding layer is reported itself.
     for (const Deployment::Layer& layer : deployment_.layers(via->first))
       for (const NamedNodes& next : layer.named)
         if (next.field->node_use == NodeUse::next_hop && deployment_.serves(group->first, next.field->port))
@@ -291,6 +312,23 @@ NodeSet StackCheck::partners(const Group& group, const StackEntry& entry) const 
   return nodes;
 }
 
+std::optional<Mismatch> StackCheck::two_systems(const Group& group, const StackEntry& entry) const {
+  constexpr Text kTwoSystems{"it sends to the systems {0} and {1}, which share no data",
+                             "envía a los sistemas {0} y {1}, que no comparten datos"};
+  constexpr Text kOneSystem{"name the nodes of one system as its servers",
+                            "nombre como servidores los nodos de un solo sistema"};
+  static const std::vector<HistoryKind> kinds = history_kinds();
+  const auto kind = std::ranges::find(kinds, entry.protocol->history, &HistoryKind::name);
+  if (entry.protocol->appearance.role != NodeRole::client || !group.system.empty() || kind == kinds.end() ||
+      kind->is_stateless)
+    return {};
+  std::set<std::string> systems;
+  for (const Group* const server : groups_of(partners(group, entry)))
+    if (!server->system.empty()) systems.insert(server->system);
+  if (systems.size() < 2) return {};
+  return Mismatch{say(kTwoSystems, *systems.begin(), *systems.rbegin()), say(kOneSystem)};
+}
+
 std::optional<Mismatch> StackCheck::short_timeout(const Group& group, const StackEntry& entry,
                                                   const FieldInfo& field) const {
   const LinkValues& links = *blueprint_.links;
@@ -304,7 +342,8 @@ std::optional<Mismatch> StackCheck::short_timeout(const Group& group, const Stac
     if (node == group.first || shortest <= timeout) return {};
   }
   if (shortest == Duration::max()) return {};
-  return Mismatch{say(kBelowRoundTrip, field.name, both(timeout), both(shortest)), say(kBelowRoundTripFix)};
+  return Mismatch{say(kBelowRoundTrip, field.name, duration_text(timeout), duration_text(shortest)),
+                  say(kBelowRoundTripFix)};
 }
 
 std::optional<Mismatch> StackCheck::unmet(const Group& group, const StackEntry& entry,
@@ -324,8 +363,9 @@ std::optional<Mismatch> StackCheck::unmet(const Group& group, const StackEntry& 
     for (const auto& [name, groups] : running_)
       if (remedy.empty() && !groups.empty() && groups.front() != &group)
         remedy = replacement(*groups.front(), need.port);
-    return Mismatch{say(kNobodyServesPort, need.port),
-                    remedy.empty() ? say(kAddServingNode, protocols_serving(need.port)) : remedy};
+    return Mismatch{
+        say(kNobodyServesPort, need.port),
+        remedy.empty() ? say(kAddServingNode, any_protocol_of(protocols_serving(need.port))) : remedy};
   }
   // A cluster of one member is a valid model, and its stack needs a detector.
   const auto is_clustered_on_it = [&](const StackEntry& layer) {
@@ -338,11 +378,10 @@ std::optional<Mismatch> StackCheck::unmet(const Group& group, const StackEntry& 
     if (const StackEntry* rival = rival_user(scenario_, group, entry, need.service))
       return Mismatch{say(kProviderTaken, provider_below(group, entry, need.service)->name, rival->name),
                       say(kProviderTakenFix, rival->name, entry.name)};
-  // A user below it has a warning about the order.
+  const auto can_use_it = [&](const ProtocolInfo& user) { return can_use(user, protocol); };
+  // A user below it is reported for the order.
   if (need.kind == Need::Kind::used && !is_used_by(entry, group.stack))
-    return Mismatch{say(kNoLayerUsesIt), say(kNoLayerUsesItFix, protocols_that([&](const ProtocolInfo& user) {
-                                               return can_use(user, protocol);
-                                             }))};
+    return Mismatch{say(kNoLayerUsesIt), say(kNoLayerUsesItFix, any_protocol_of(protocols_that(can_use_it)))};
   return {};
 }
 
@@ -360,17 +399,17 @@ const std::vector<const Group*>& StackCheck::running(std::string_view protocol) 
 
 UserText StackCheck::how_to_serve(std::string_view port, const Group& group) {
   if (UserText remedy = replacement(group, port); !remedy.empty()) return remedy;
-  const UserText servers = protocols_serving(port);
+  const UserText servers = any_protocol_of(protocols_serving(port));
   UserText remedy = servers.empty() ? say(kNameServingNode) : say(kNameOrGive, group.name, servers);
   if (group.stack.empty()) return remedy;
   const StackEntry& top = group.stack.back();
-  const UserText clients = protocols_that([&](const ProtocolInfo& client) {
+  const ProtocolNames clients = protocols_that([&](const ProtocolInfo& client) {
     return client.uses.empty() && !shares_port(client.serves, top.protocol->serves) &&
            std::ranges::any_of(client.parameters, [&](const FieldInfo& field) {
              return has_name(top.protocol->serves, field.port);
            });
   });
-  return clients.empty() ? remedy : say(kItsClients, remedy, top.name, clients);
+  return clients.empty() ? remedy : say(kItsClients, remedy, top.name, any_protocol_of(clients));
 }
 
 Surroundings StackCheck::surroundings(const Group& group, const ProtocolInfo& protocol) const {

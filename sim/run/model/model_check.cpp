@@ -1,4 +1,4 @@
-#include "sim/report/warnings/model_check.hpp"
+#include "sim/run/model/model_check.hpp"
 
 #include <algorithm>
 #include <map>
@@ -6,17 +6,16 @@
 #include <utility>
 
 #include "sim/base/say.hpp"
-#include "sim/report/warnings/missing_protocols.hpp"
-#include "sim/report/warnings/stack_check.hpp"
+#include "sim/run/model/missing_protocols.hpp"
+#include "sim/run/model/stack_check.hpp"
 #include "sim/scenario/node_states.hpp"
 #include "sim/scenario/overrides.hpp"
-#include "sim/words/fault_text.hpp"
 
 namespace netsplit {
 namespace {
 
-constexpr Text kAfterSetStep{"after the step «{0}», {1}", "tras el paso «{0}», {1}"};
-constexpr Text kInCommandStep{"in the step «{0}», {1}", "en el paso «{0}», {1}"};
+constexpr Text kAfterSetStep{"after this step, {}", "tras este paso, {}"};
+constexpr Text kInCommandStep{"in this step, {}", "en este paso, {}"};
 constexpr Text kNameIgnored{
     "no protocol of these nodes models a change of name, so they return as the same members",
     "ningún protocolo de estos nodos modela un cambio de nombre, así que vuelven como los mismos miembros"};
@@ -28,6 +27,11 @@ constexpr Text kPodKeepsName{
     "un pod reinicia su proceso con el mismo nombre, así que \"identity\" no tiene efecto en él"};
 constexpr Text kPodKeepsNameHint{"to replace the whole pod, remove \"how\"",
                                  "para sustituir el pod entero, quite \"how\""};
+constexpr Text kSupervisorRestarts{
+    "the supervisor restarts a crashed process by itself, so \"for\" has no effect",
+    "el supervisor reinicia por su cuenta un proceso caído, así que \"for\" no tiene efecto"};
+constexpr Text kSupervisorRestartsHint{"remove \"for\", or remove \"how\" to keep the whole host down",
+                                       "quite \"for\", o quite \"how\" para que siga caída toda la máquina"};
 constexpr Text kVariantCalledBase{
     "in batches and courses, \"base\" means the scenario without a variant",
     "en los lotes y en los cursos, \"base\" significa el escenario sin variante"};
@@ -36,9 +40,11 @@ constexpr Text kVariantCalledBaseHint{"give this variant another name", "dé otr
 /// Beyond this product of `set` steps and groups, a step is checked only against the groups that it changes.
 constexpr std::size_t kMostRechecks = 2000;
 
+enum class CheckedFor : std::uint8_t { mistakes, risks };
+
 class ModelCheck {
  public:
-  ModelCheck(const Blueprint& blueprint, ModelCheckScope scope)
+  ModelCheck(const Blueprint& blueprint, CheckedFor scope)
       : blueprint_(blueprint), scenario_(blueprint.scenario), scope_(scope) {}
 
   Problems problems() && {
@@ -46,35 +52,37 @@ class ModelCheck {
     for (const Group& group : scenario_.groups)
       for (const StackEntry& entry : group.stack)
         for (const Mismatch& found : findings(group, entry, check))
-          add(warning_of_layer(blueprint_, group, entry, found.what, found.remedy));
+          add(Mistake::mismatch, warning_of_layer(blueprint_, group, entry, found.what, found.remedy));
+    check_sets();
+    if (scope_ == CheckedFor::risks) return std::move(problems_);
     for (const Step& step : scenario_.timeline) {
       if (const auto* command = std::get_if<verbs::Do>(&step.verb)) check_command(step, *command, check);
-      if (renames_nodes(step.verb)) check_new_names(step);
+      check_restart(step);
     }
-    check_sets();
     for (const VariantSpec& variant : scenario_.variants)
       if (variant.name == kBaseVariant)
-        add({scenario_.file, variant.place, "/variants/base", say(kVariantCalledBase),
-             say(kVariantCalledBaseHint), Severity::warning});
+        add(Mistake::misleading_name, {scenario_.file, variant.place, "/variants/base",
+                                       say(kVariantCalledBase), say(kVariantCalledBaseHint)});
     return std::move(problems_);
   }
 
  private:
   std::vector<Mismatch> findings(const Group& group, const StackEntry& entry, const StackCheck& check) const {
-    std::vector<Mismatch> found = check.mismatches(group, entry);
-    if (scope_ == ModelCheckScope::with_advice)
-      for (Mismatch& advice : check.sentences(group, entry, entry.protocol->advise))
-        found.push_back(std::move(advice));
-    return found;
+    return scope_ == CheckedFor::mistakes ? check.mismatches(group, entry) : check.risks(group, entry);
   }
-  void add(Problem problem) {
-    if (said_.insert(problem.message.en).second) problems_.add(std::move(problem));
-  }
-  void add(const Step& step, const Text& sentence, const Problem& problem) {
+  /// Each message comes once: a step does not repeat what was wrong before it.
+  void add(Mistake kind, Problem problem, const Step* step = nullptr, const Text& sentence = kInCommandStep) {
     if (!said_.insert(problem.message.en).second) return;
-    problems_.add({scenario_.file, step.place, pointer_to("/timeline", step.id.index()),
-                   say(sentence, fault_title(step.id, blueprint_), problem.message), problem.hint,
-                   Severity::warning});
+    if (step != nullptr)
+      problem = {scenario_.file, step->place, pointer_to("/timeline", step->id.index()),
+                 say(sentence, problem.message), problem.hint};
+    problem.severity = Severity::warning;
+    if (scope_ == CheckedFor::mistakes) {
+      if (scenario_.on_purpose.contains(kind)) return;
+      problem.severity = Severity::mistake;
+      problem.on_purpose = word_of(kind);
+    }
+    problems_.add(std::move(problem));
   }
   const ResolvedStep& resolved(const Step& step) const { return blueprint_.steps[step.id.index()]; }
 
@@ -93,11 +101,16 @@ class ModelCheck {
         for (const NamedNodes& named :
              named_nodes(entry.protocol->commands[command.command].fields, command.values, blueprint_.seed))
           if (const auto found = check.wrong_nodes(*entry.protocol, named))
-            add(step, kInCommandStep, warning_of_layer(blueprint_, group, entry, found->what, found->remedy));
+            add(Mistake::mismatch, warning_of_layer(blueprint_, group, entry, found->what, found->remedy),
+                &step);
       }
   }
 
-  void check_new_names(const Step& step) {
+  /// Finds an "identity" or a "for" without effect.
+  void check_restart(const Step& step) {
+    const auto* crash = std::get_if<verbs::Crash>(&step.verb);
+    const bool ends_process = crash != nullptr && crash->closes_connections;
+    if (!ends_process && !renames_nodes(step.verb)) return;
     const NodeRanges nodes = selections_of(step.verb).front().reach();
     const auto has_layer_that = [&](bool ProtocolInfo::* trait) {
       return std::ranges::any_of(scenario_.groups, [&](const Group& group) {
@@ -105,11 +118,14 @@ class ModelCheck {
                std::ranges::any_of(group.stack, [&](const StackEntry& e) { return (*e.protocol).*trait; });
       });
     };
-    const auto* crash = std::get_if<verbs::Crash>(&step.verb);
-    if (crash != nullptr && crash->closes_connections && has_layer_that(&ProtocolInfo::supervises))
-      add(step, kInCommandStep, {.message = say(kPodKeepsName), .hint = say(kPodKeepsNameHint)});
-    else if (!has_layer_that(&ProtocolInfo::depends_on_name))
-      add(step, kInCommandStep, {.message = say(kNameIgnored), .hint = say(kNameIgnoredHint)});
+    const auto add_idle = [&](const Text& what, const Text& hint) {
+      add(Mistake::idle_step, {.message = say(what), .hint = say(hint)}, &step);
+    };
+    const bool is_supervised = ends_process && has_layer_that(&ProtocolInfo::supervises);
+    if (is_supervised && step.lasts) add_idle(kSupervisorRestarts, kSupervisorRestartsHint);
+    if (!renames_nodes(step.verb)) return;
+    if (is_supervised) add_idle(kPodKeepsName, kPodKeepsNameHint);
+    else if (!has_layer_that(&ProtocolInfo::depends_on_name)) add_idle(kNameIgnored, kNameIgnoredHint);
   }
 
   /// The steps that set a parameter, in the order of time. Those that wait for an event come last.
@@ -175,19 +191,20 @@ class ModelCheck {
 
   void recheck(const Step& step, const Group& group, const StackCheck& check) {
     for (const StackEntry& entry : group.stack) {
-      std::vector<Mismatch> found = check.sentences(group, entry, entry.protocol->refuse);
       // A bad value that a later step replaces is usually the intended fault, and needs no advice.
-      if (found.empty())
-        found =
-            last_set_[entry.name] == &step ? findings(group, entry, check) : check.mismatches(group, entry);
+      if (scope_ == CheckedFor::risks && last_set_[entry.name] != &step) continue;
+      std::vector<Mismatch> found;
+      if (scope_ == CheckedFor::mistakes) found = check.sentences(group, entry, entry.protocol->refuse);
+      if (found.empty()) found = findings(group, entry, check);
       for (const Mismatch& one : found)
-        add(step, kAfterSetStep, warning_of_layer(blueprint_, group, entry, one.what, one.remedy));
+        add(Mistake::mismatch, warning_of_layer(blueprint_, group, entry, one.what, one.remedy), &step,
+            kAfterSetStep);
     }
   }
 
   const Blueprint& blueprint_;
   const Scenario& scenario_;
-  ModelCheckScope scope_;
+  CheckedFor scope_;
   Problems problems_;
   std::set<std::string> said_;
   /// By the name of the layer.
@@ -196,8 +213,19 @@ class ModelCheck {
 
 }  // namespace
 
-Problems check_model(const Blueprint& blueprint, ModelCheckScope scope) {
-  return ModelCheck(blueprint, scope).problems();
+Problems model_mistakes(const Blueprint& blueprint) {
+  return ModelCheck(blueprint, CheckedFor::mistakes).problems();
+}
+
+Problems risky_settings(const Blueprint& blueprint) {
+  Problems problems = ModelCheck(blueprint, CheckedFor::risks).problems();
+  advise_counterparts(blueprint, problems);
+  return problems;
+}
+
+Problems advice_for(const Blueprint& blueprint) {
+  return blueprint.scenario.on_purpose.contains(Mistake::risky_setting) ? Problems{}
+                                                                        : risky_settings(blueprint);
 }
 
 }  // namespace netsplit

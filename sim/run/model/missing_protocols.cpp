@@ -1,4 +1,4 @@
-#include "sim/report/warnings/missing_protocols.hpp"
+#include "sim/run/model/missing_protocols.hpp"
 
 #include <algorithm>
 #include <map>
