@@ -103,7 +103,7 @@ TEST_CASE("nodes that are yet to join make a quorum possible, and none dangerous
   CHECK(tells(quorum(3, 8, later), "more than the 7 members"));
 }
 
-TEST_CASE("auto-down has a time of its own, so stable-after alone is told of") {
+TEST_CASE("stable-after gets a warning under auto-down, which ignores it") {
   CHECK(tells(advice_on(cluster(5, R"("strategy": "auto-down", "stable-after": "1s")")),
               "auto-down does not wait for stable-after, but for 10 s"));
   CHECK(advice_on(cluster(5, R"("strategy": "auto-down")")).empty());
