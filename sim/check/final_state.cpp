@@ -94,11 +94,12 @@ std::vector<OperationRecord> erased_writes(const Operations& operations, const V
 }
 
 Duration longest_fair_wait(const Operations& operations) {
-  Duration slowest = kShortestOutage;
+  Duration slowest{0};
   operations.for_each([&](const Operation& o) {
     if (o.acknowledged()) slowest = std::max(slowest, o.ended - o.invoked);
   });
-  return std::min(slowest, kShortestStall);
+  // In a growing queue, the last requests always wait a little longer than any before.
+  return std::clamp(2 * slowest, kShortestOutage, kShortestStall);
 }
 
 std::map<std::size_t, std::int64_t> totals_at_end(const Vocabulary& vocabulary, const World& world,

@@ -276,7 +276,7 @@ TEST_CASE("a results file opens whose scenario is now refused, and only its repe
   run_some(path, prepared(small_plan()));
   const std::string before = shown(path);
   change(path,
-         R"(UPDATE scenario SET text = replace(text, '"params": {', '"params": {"twice": "$timeout", '))");
+         R"(UPDATE scenario SET text = replace(text, '"params": {', '"params": {"twice": ["$timeout"], '))");
   CHECK(shown(path) == before);
   CHECK(says(problems_of(batch::stored_plan(path)), "a param cannot contain another param"));
 }

@@ -77,7 +77,7 @@ TEST_CASE("a wait for a slow voter is listed with the voters that are down") {
   check_parts(
       answer_for({.servers = "a..e",
                   .timeline = R"({"at": "5s", "slow": "e", "factor": 400}, {"at": "10s", "crash": "b, d"})",
-                  .expect = R"({"finally": "max(register.put.latency) < 200ms"})"}),
+                  .expect = R"({"finally": "max(register.put.ok.latency) < 200ms"})"}),
       {"400 times slower", "b and d are down", "the disk at e"});
 }
 

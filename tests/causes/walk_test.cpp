@@ -46,7 +46,7 @@ TEST_CASE("the groups of a sum add up to its value") {
 }
 
 TEST_CASE("the path of a latency adds up to the nanosecond, and its events are in the trace") {
-  const Analysed run(shop("p99(request.latency) < 100ms"));
+  const Analysed run(shop("p99(request.ok.latency) < 100ms"));
   const Analysis::Group& group = run.analysis.groups.at(0);
   Duration of_parts{0}, of_steps{0};
   for (const Analysis::Part& part : group.parts) of_parts += part.time;
