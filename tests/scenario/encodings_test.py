@@ -21,7 +21,7 @@ MESSAGE = "this is not text in UTF-8"
 ENCODINGS = ["utf-8", "utf-16-le", "utf-16-be"]
 GML = 'graph [\n node [ id 0 label "Logroño" ]\n node [ id 1 label "b" ]\n edge [ source 0 target 1 ]\n]\n'
 GRAPHML = '<graphml><graph edgedefault="undirected">\n<node id="Logroño"/><node id="b"/>\n<edge source="Logroño" target="b"/>\n</graph></graphml>\n'
-ON_GRAPH = """{"length": "2s", "nodes": {"n": {"count": 2, "stack": ["heartbeat"]}},
+ON_GRAPH = """{"on-purpose": ["ambiguous-topology"], "length": "2s", "nodes": {"n": {"count": 2, "stack": ["heartbeat"]}},
  "network": {"delay": "5ms", "topology": {"graphml": "%s"}}}\n"""
 SMALL = '{"name": "año", "length": "2s",\n "nodes": {"n": {"count": 2, "stack": ["heartbeat"]}}}\n'
 FILES = {

@@ -68,7 +68,8 @@ class Precedence(Reviews):
             self.assertEqual([one for one in answer["set"] if "min-replicas" in one] + answer["unread"], [])
         first = self.review("main.conf local.conf", main__conf="include local.conf\nappendonly yes\n")
         self.assertNotIn("primary-replica.appendonly=false", first["set"])
-        self.assertEqual(self.review("sentinel.conf redis.conf")["unread"], ["include"])
+        ended = call("review", "sentinel.conf", "redis.conf", "--nodes", 3)
+        self.assertEqual((ended.returncode, "a review needs each included file" in ended.stderr), (2, True))
 
     def test_merge_keys_and_aliases_are_resolved(self):
         self.assertIn("patroni.synchronous-commit=false", self.review("merge.yml")["set"])
