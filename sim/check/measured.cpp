@@ -377,11 +377,12 @@ bool Measured::checks_empty_history(std::size_t metric) const {
   const HistoryMetric& declared = plan_->vocabulary->declared(info);
   if (declared.type != ValueType::flag && declared.better != Better::less) return false;
   if (declared.judges) {
-    // A write that was discarded before its confirmation has tested the store too.
+    // A tally follows each operation, so a write that the store rightly never confirms has tested it.
     bool has_judged = false;
     operations_.for_each([&](const Operation& o) {
-      has_judged = has_judged || (o.history == info.of && o.in_kind == *declared.judges &&
-                                  (o.acknowledged() || o.discarded) && o.part == info.part.value_or(o.part));
+      has_judged = has_judged ||
+                   (o.history == info.of && o.in_kind == *declared.judges &&
+                    (o.acknowledged() || info.kind == Kind::tally) && o.part == info.part.value_or(o.part));
     });
     if (!has_judged) return true;
   }
