@@ -73,23 +73,27 @@ std::vector<OperationRecord> erased_writes(const Operations& operations, const V
                                            const World& world, SimTime now) {
   // A copy of a younger write may still be in transit.
   constexpr Duration kSettled = std::chrono::seconds{1};
-  if (operations.size() == 0) return {};
-  std::vector<OperationRecord> erased;
+  // By system: a store's layer, and one of its nodes that is down without its disk.
+  std::map<std::string, std::pair<LayerId, NodeId>> lost_disks;
   for (const GroupEntry& group : vocabulary.groups())
     for (const LayerEntry& layer : group.layers)
-      for (const NodeId node : layer.protocol->held_values != nullptr ? nodes_of({group.nodes}) : NodeSet{}) {
-        if (!world.has_lost_disk(node)) continue;
-        for (const OperationId write : unheld_writes(operations, vocabulary, world))
-          if (const Operation& o = *operations.find(write); now - o.ended >= kSettled)
-            erased.push_back({.id = write,
-                              .outcome = std::to_underlying(Outcome::discard),
-                              .layer = layer.id,
-                              .node = node,
-                              .time = now,
-                              .key = o.key,
-                              .value = o.argument});
-        return erased;
-      }
+      for (const NodeId node : layer.protocol->held_values != nullptr ? nodes_of({group.nodes}) : NodeSet{})
+        if (world.has_lost_disk(node)) lost_disks.try_emplace(layer.history_system, layer.id, node);
+  if (lost_disks.empty()) return {};
+  std::vector<OperationRecord> erased;
+  const auto history = std::ranges::find(vocabulary.histories(), "register", &HistoryInfo::kind);
+  for (const OperationId write : unheld_writes(operations, vocabulary, world)) {
+    const Operation& o = *operations.find(write);
+    const auto lost = lost_disks.find(history->parts[o.part].system);
+    if (lost == lost_disks.end() || now - o.ended < kSettled) continue;
+    erased.push_back({.id = write,
+                      .outcome = std::to_underlying(Outcome::discard),
+                      .layer = lost->second.first,
+                      .node = lost->second.second,
+                      .time = now,
+                      .key = o.key,
+                      .value = o.argument});
+  }
   return erased;
 }
 

@@ -21,7 +21,7 @@ std::vector<OperationId> unheld_writes(const Operations& operations, const Vocab
                                        const World& world);
 
 /// Returns a discard of each write that only lost disks had. Later writes would hide that loss at the end.
-/// O(groups) unless a node of a store is down without its disk.
+/// O(nodes of stores), and the cost of unheld_writes() if one of them is down without its disk.
 std::vector<OperationRecord> erased_writes(const Operations& operations, const Vocabulary& vocabulary,
                                            const World& world, SimTime now);
 

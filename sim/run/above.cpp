@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "sim/check/final_state.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit {
@@ -60,5 +61,13 @@ void Above::mark_made(NodeId node, LayerId layer, std::uint8_t mark, const void*
 }
 
 void Above::handle_parked(const Event& event) const { simulation_.handle_parked(event); }
+
+void Above::count_erased_writes() const {
+  Judge& judge = simulation_.run_.judge;
+  for (const OperationRecord& loss :
+       erased_writes(judge.measured().operations(), *simulation_.blueprint().expectations->vocabulary,
+                     simulation_, simulation_.now()))
+    judge.on_operation(loss);
+}
 
 }  // namespace netsplit

@@ -61,6 +61,8 @@ class Above {
 
   /// Handles an event that came while its node was paused.
   void handle_parked(const Event& event) const;
+  /// Counts the writes that only lost disks had, before later writes hide that loss.
+  void count_erased_writes() const;
 
  private:
   Simulation& simulation_;

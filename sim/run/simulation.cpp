@@ -5,7 +5,6 @@
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/random.hpp"
-#include "sim/check/final_state.hpp"
 #include "sim/run/formation.hpp"
 #include "sim/run/run_briefly.hpp"
 #include "sim/run/untested.hpp"
@@ -153,9 +152,6 @@ Simulation::State Simulation::run_loop(std::uint64_t events, SimTime until) {
       run_.busy = {};
       ++run_.counters.events;
       run_.stacks.touch_all();
-      for (const auto& loss : erased_writes(judge().measured().operations(),
-                                            *blueprint().expectations->vocabulary, *this, step_at))
-        run_.judge.on_operation(loss);
       faults_.run_step(parts);
     } else {
       run_.scheduler.advance_to(limit);

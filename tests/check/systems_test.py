@@ -273,8 +273,11 @@ class Systems(unittest.TestCase):
             tree = scenario(family("a")) | {"expect": [{"finally": "writes.missing == 0"}]}
             servers, app = tree["nodes"]
             tree["nodes"][app]["stack"][0]["register-client"] |= {"keys": 1, "write-share": 1}
-            tree["timeline"] = [{"at": "8s", "crash": servers, "disk": disk, "for": "3s"}]
-            self.assertEqual(self.report(tree)["expectations"][0]["verdict"], "held" if disk == "kept" else "failed")
+            for tree["timeline"] in (
+                [{"at": "8s", "crash": servers, "disk": disk, "for": "3s"}],
+                [{"at": "8s", "crash": servers}, {"at": "11s", "restart": servers, "disk": disk}],
+            ):
+                self.assertEqual(self.report(tree)["expectations"][0]["verdict"], "held" if disk == "kept" else "failed")
 
     def test_requests_that_wait_at_the_end_count_in_a_percentile(self):
         nodes = {"web": group(1, "server"), "us": group(1, {"load": {"targets": "web", "rate": "3/s", "patience": "60s"}})}

@@ -82,6 +82,7 @@ void Faults::run_step(const Parts& parts) {
   run.hash(hash_name(run.step_of(due.fault).name) ^ (due.undo ? kStepEndHash : kStepHash),
            NodeId{due.occurrence + due.position});
   const EventId step = run.current;
+  if (has_lost_disks_) parts.above.count_erased_writes();
   if (due.undo) end_step(parts, due);
   else if (due.position != 0) roll_on(parts, due.fault, due.position, due.occurrence);
   else begin_step(parts, due);
@@ -251,6 +252,7 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
                                    : crash(parts, n, fault, v.loses_disk);
               if (v.renames) plan_new_name(run, n, fault);
             });
+            if (v.loses_disk) lose_disks(parts, where.nodes);
             // A supervisor decides when its process starts again.
             const auto is_up = [&](NodeId n) { return run.nodes.is_up(n); };
             if (!by.lasts && !where.nodes.empty() &&
@@ -258,9 +260,10 @@ void Faults::act_on(const Parts& parts, FaultId fault) {
               ended_if_over(run, fault);
           },
           [&](const verbs::Restart& v) {
+            if (v.loses_disk) lose_disks(parts, where.nodes);
             each([&](NodeId n) {
               if (v.renames && run.nodes.status(n) == NodeStatus::down) plan_new_name(run, n, fault);
-              restart(parts, n, fault, v.loses_disk);
+              restart(parts, n, fault);
             });
           },
           [&](const verbs::Pause&) { each([&](NodeId n) { pause(parts, n, fault); }); },
@@ -340,11 +343,19 @@ void Faults::crash(const Parts& parts, NodeId node, FaultId fault, bool loses_di
   if (loses_disk) run.nodes.set_disk_lost(node, true);
 }
 
-void Faults::restart(const Parts& parts, NodeId node, FaultId fault, bool loses_disk) {
+/// All disks are gone before the first node returns, so the writes that only they had count as lost.
+void Faults::lose_disks(const Parts& parts, const NodeSet& nodes) {
+  for (const NodeId node : nodes)
+    if (parts.run.nodes.status(node) == NodeStatus::down) parts.run.nodes.set_disk_lost(node, true);
+  has_lost_disks_ = true;
+  parts.above.count_erased_writes();
+}
+
+void Faults::restart(const Parts& parts, NodeId node, FaultId fault) {
   RunState& run = parts.run;
   if (run.nodes.status(node) != NodeStatus::down) return;
   run.touch(fault, node);
-  const bool keeps_durable = !loses_disk && !run.nodes.has_lost_disk(node);
+  const bool keeps_durable = !run.nodes.has_lost_disk(node);
   run.nodes.set_disk_lost(node, false);
   run.set_status(node, NodeStatus::up);
   topology_changes(parts);

@@ -43,7 +43,7 @@ class Faults {
   void crash(const Parts& parts, NodeId node, FaultId fault, bool loses_disk = false);
   /// Restarts a node that is down, even if faults hold it down. kNoFault means that no step caused the
   /// restart.
-  void restart(const Parts& parts, NodeId node, FaultId fault, bool loses_disk = false);
+  void restart(const Parts& parts, NodeId node, FaultId fault);
   /// Brings a node back after a move, or after a restart that the node scheduled itself.
   void come_back(const Parts& parts, NodeId node);
   /// Ends the process of a running node, and closes its connections. A supervisor keeps running; otherwise
@@ -73,6 +73,7 @@ class Faults {
   void end_condition(const Parts& parts, FaultId fault);
   void end_slow(const Parts& parts, FaultId fault);
   void ended(RunState& run, FaultId fault);
+  void lose_disks(const Parts& parts, const NodeSet& nodes);
 
   // node_lifecycle.cpp: starting and stopping nodes; pause.cpp: pausing them
 
@@ -133,6 +134,8 @@ class Faults {
   std::map<FaultId, WeatherState> weathers_;
   UpTime up_time_, priced_time_;
   Agreement agreement_;
+  /// A step has erased a disk at some time.
+  bool has_lost_disks_ = false;
 };
 
 }  // namespace netsplit
