@@ -14,7 +14,6 @@
 namespace netsplit::cli {
 namespace {
 
-constexpr std::string_view kSealBegin = "<!-- marks.csv: ";
 constexpr Text kEditedMarks{"this table was edited after netsplit wrote it",
                             "esta tabla se editó después de que netsplit la escribiera"};
 constexpr Text kEditedMarksHint{
@@ -25,6 +24,8 @@ constexpr Text kOtherMarksHint{"name another folder with -o, or add --force to r
                                "indique otra carpeta con -o, o añada --force para sustituirlas"};
 /// `grade --student` writes a seed and feedback, but no page of marks.
 constexpr const char* kLabNameFile = "lab.txt";
+
+std::string seal_begin(const char* file) { return fmt::format("<!-- {}: ", file); }
 
 /// The lab or the assignment whose marks are in the folder, escaped for HTML. Empty if there is none.
 std::string subject_of_marks(const std::filesystem::path& folder) {
@@ -67,16 +68,25 @@ void check_marks_folder(const Arguments& arguments, const std::filesystem::path&
   check_replaceable(arguments, "--output", path("marks.html"), has_page);
   check_replaceable(arguments, "--output", path("marks.csv"),
                     is_own_file(path("marks.csv"), FileKind::marks_table));
-  if (const std::string page = read_file(path("marks.html")).value_or("");
-      page.contains(kSealBegin) && !is_free_path(path("marks.csv")) &&
-      !page.contains(seal_of_marks(read_file(path("marks.csv")).value_or(""))) &&
-      !arguments.has(kForceFlag.name))
-    throw BadInput(printable(path("marks.csv")), say(kEditedMarks), say(kEditedMarksHint));
   if (arguments.has("--moodle")) check_replaceable(arguments, "--output", path("moodle.csv"), has_page);
+  const std::string page = read_file(path("marks.html")).value_or("");
+  const auto check_seal = [&](const char* file) {
+    if (page.contains(seal_begin(file)) && !is_free_path(path(file)) && !arguments.has(kForceFlag.name) &&
+        !page.contains(seal_of(file, read_file(path(file)).value_or(""))))
+      throw BadInput(printable(path(file)), say(kEditedMarks), say(kEditedMarksHint));
+  };
+  check_seal("marks.csv");
+  if (arguments.has("--moodle")) check_seal("moodle.csv");
 }
 
-std::string seal_of_marks(std::string_view table) {
-  return fmt::format("{}{:016x} -->\n", kSealBegin, hash_name(table));
+std::string seal_of(const char* file, std::string_view table) {
+  return fmt::format("{}{:016x} -->\n", seal_begin(file), hash_name(table));
+}
+
+std::string stored_seal(const std::filesystem::path& folder, const char* file) {
+  const std::string page = read_file((folder / "marks.html").string()).value_or("");
+  const std::size_t begin = page.find(seal_begin(file));
+  return begin == std::string::npos ? "" : page.substr(begin, page.find('\n', begin) - begin) + "\n";
 }
 
 void name_lab_of_folder(const std::filesystem::path& folder, const std::string& lab) {

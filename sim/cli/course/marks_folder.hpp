@@ -17,7 +17,9 @@ void check_marks_folder(const Arguments& arguments, const std::filesystem::path&
                         const std::string& name);
 
 /// The last line of marks.html. It has the hash of marks.csv, so that a later run notices an edit.
-std::string seal_of_marks(std::string_view table);
+std::string seal_of(const char* file, std::string_view table);
+/// The seal that the page in the folder has for that table. Empty if it has none.
+std::string stored_seal(const std::filesystem::path& folder, const char* file);
 
 /// Records the lab in the folder, which must exist.
 void name_lab_of_folder(const std::filesystem::path& folder, const std::string& lab);
