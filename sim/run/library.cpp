@@ -65,6 +65,7 @@ std::shared_ptr<const Blueprint> blueprint_despite_mistakes(const Json& tree, co
   if (!blueprint || refusals.empty()) return blueprint;
   const auto marked = std::make_shared<Blueprint>(*blueprint);
   marked->scenario.refusals = std::move(refusals);
+  marked->limits.max_events = 0;
   return marked;
 }
 

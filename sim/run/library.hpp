@@ -28,7 +28,7 @@ std::shared_ptr<const Blueprint> blueprint_of(const Json& tree, const std::strin
                                               std::optional<std::uint64_t> seed = {});
 
 /// The same for an editor, or for reading what was stored: mistakes stay warnings, and the scenario lists
-/// them in `refusals`.
+/// them in `refusals`. A simulation of such a blueprint handles no event.
 std::shared_ptr<const Blueprint> blueprint_despite_mistakes(const Json& tree, const std::string& path,
                                                             const Registry& registry,
                                                             const Overrides& overrides,

@@ -149,9 +149,7 @@ class UntestedPasses {
     for (std::size_t e = 0; e < std::min(judgements.size(), scenario_.expectations.size()); ++e) {
       const ExpectationSpec& spec = scenario_.expectations[e];
       if (judgements[e].verdict != Verdict::held || spec.is_option) continue;
-      if (!scenario_.refusals.empty()) found.push_back({e, Mistake::mismatch});
-      else if (const auto one = spec.is_invariant ? of_invariant(e) : of_expectation(e))
-        found.push_back(*one);
+      if (const auto one = spec.is_invariant ? of_invariant(e) : of_expectation(e)) found.push_back(*one);
     }
     return found;
   }

@@ -238,6 +238,7 @@ Ending ending_of(const Json& tree, const Blueprint& before, const GoOn& go_on) {
     Problems problems;
     const auto blueprint = read_edited(tree, before, problems);
     if (!blueprint) return {say(kEndNoRun), first_reason(problems)};
+    if (!blueprint->scenario.refusals.empty()) return {say(kEndNoRun), blueprint->scenario.refusals.front()};
     Simulation run(blueprint);
     while (run.run(kEndingSlice, blueprint->end()) == Simulation::State::running)
       if (!go_on()) return {};

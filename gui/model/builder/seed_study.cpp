@@ -27,6 +27,8 @@ std::shared_ptr<const Blueprint> study_blueprint(const Draft& draft, const std::
   Problems problems;
   auto blueprint = draft.with({.seed = seed}).blueprint(problems);
   if (!blueprint) throw BadInput("--values", say(kStudyRefused, shown(value), first_reason(problems)));
+  if (const auto& refusals = blueprint->scenario.refusals; !refusals.empty())
+    throw BadInput("--values", say(kStudyRefused, shown(value), refusals.front()));
   return blueprint;
 }
 

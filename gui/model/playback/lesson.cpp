@@ -230,6 +230,14 @@ bool play_despite_failure(Explainer& explainer, const KeepGoing& keep_going) {
   }
 }
 
+UserText refusal_text(const Scenario& scenario) {
+  constexpr Text kRefused{"This scenario does not run until you correct it: {}",
+                          "Este escenario no se ejecuta hasta que lo corrija: {}"};
+  UserText all;
+  for (const UserText& one : scenario.refusals) all = joined(all, " · ", one);
+  return all.empty() ? all : say(kRefused, all);
+}
+
 Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
   const Simulation& run = explainer.simulation();
   const Story& story = explainer.story();
@@ -242,7 +250,6 @@ Lesson make_lesson(const Recording& recording, const Explainer& explainer) {
   }
   lesson.left_out = happened.size() - lesson.lines.size();
   lesson.conditions = conditions_of(run, story);
-  lesson.warnings = recording.blueprint->scenario.refusals;
   for (const Problem& advice : advice_for(*recording.blueprint).sorted())
     lesson.warnings.push_back(with_remedy(advice.message, advice.hint));
   for (const UserText& warning : run_warnings(run))

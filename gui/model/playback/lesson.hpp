@@ -89,6 +89,9 @@ std::unique_ptr<Explainer> lesson_explainer(const std::shared_ptr<const Blueprin
 /// As Explainer::play(), but a protocol's failure only ends the run. The recording reports that failure.
 bool play_despite_failure(Explainer& explainer, const KeepGoing& keep_going = {});
 
+/// Why the scenario does not run, with the fixes. Empty if it runs.
+UserText refusal_text(const Scenario& scenario);
+
 /// Requires the lesson_explainer() of the recording's blueprint, and that its run is over.
 Lesson make_lesson(const Recording& recording, const Explainer& explainer);
 

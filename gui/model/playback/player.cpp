@@ -59,7 +59,9 @@ bool Player::take_samples(const std::function<bool()>& keep_going) {
 void Player::record(const std::function<bool()>& keep_going) {
   if (is_recorded()) return;
   try {
-    if (take_samples(keep_going)) session_.play_until(session_.end(), keep_going);
+    if (const Blueprint& blueprint = *recording().blueprint; !blueprint.scenario.refusals.empty())
+      recorder_.fail({.seed = blueprint.seed});
+    else if (take_samples(keep_going)) session_.play_until(session_.end(), keep_going);
   } catch (const CheckFailed& error) {
     recorder_.fail(locate_failure(session_.simulation(), error));
   } catch (const std::bad_alloc&) {

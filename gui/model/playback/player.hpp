@@ -25,6 +25,7 @@ class Player {
 
   /// Plays on to the end. `keep_going` is asked now and then and pauses it by false. A failed CHECK, or
   /// whatever else a protocol throws, ends the run there, and the recording says where and why.
+  /// A scenario with refusals fails before its first event.
   void record(const std::function<bool()>& keep_going = {});
   /// No further recording is possible or needed.
   bool is_recorded() const {

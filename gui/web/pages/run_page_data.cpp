@@ -149,7 +149,9 @@ class Page {
         if (look.view != kNoView) groups = std::max<std::size_t>(groups, look.view + 1);
     if (groups > kGroupsToldApart) out_.text(say(kLookAlike, count_of(kGroupsToldApart)));
     out_.close(']');
-    if (run_page_.failure)
+    if (const UserText refusal = refusal_text(run_page_.blueprint->scenario); !refusal.empty())
+      out_.key("failure").text(refusal);
+    else if (run_page_.failure)
       out_.key("failure").text(
           say(kFailedRun, duration_of(run_page_.failure->time), run_page_.failure->what));
     out_.key("sampled").text(say(kSampled, count_of(run_page_.times_looked)));

@@ -300,8 +300,6 @@ Problems MainWindow::open(const std::string& path, const Overrides& overrides) {
   if (!problems.has_errors()) saved_ = {};
   if (!problems.has_errors()) show_start_page(false);
   if (!problems.has_errors() && covers_run()) show_view(View::lesson);
-  if (!problems.has_errors() && !desk_.blueprint()->scenario.refusals.empty())
-    statusBar()->showMessage(desk_.text(desk_.blueprint()->scenario.refusals.front()));
   if (const std::string left = desk_.left_edits(); !problems.has_errors() && !left.empty())
     statusBar()->showMessage(desk_.text(sentence::left_edits, left));
   return problems;

@@ -199,6 +199,8 @@ void MainWindow::refresh_banner() {
   QString text;
   if (!desk_.trouble().empty()) {
     text = desk_.text(sentence::looking_failed, desk_.trouble());
+  } else if (run && !run->blueprint->scenario.refusals.empty()) {
+    text = desk_.text(refusal_text(run->blueprint->scenario));
   } else if (run && run->failure) {
     const RunFailure& failure = *run->failure;
     const std::string node = failure.node.empty()

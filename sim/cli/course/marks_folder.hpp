@@ -16,7 +16,7 @@ std::filesystem::path usual_marks_folder(const std::string& place, const std::st
 void check_marks_folder(const Arguments& arguments, const std::filesystem::path& folder,
                         const std::string& name);
 
-/// The last line of marks.html. It has the hash of marks.csv, so that a later run notices an edit.
+/// A line at the end of marks.html. It has the hash of a table, so that a later run notices an edit.
 std::string seal_of(const char* file, std::string_view table);
 /// The seal that the page in the folder has for that table. Empty if it has none.
 std::string stored_seal(const std::filesystem::path& folder, const char* file);
