@@ -190,7 +190,7 @@ function(declare_experiments tier)
   endforeach()
 endfunction()
 declare_experiments(quick etcd services databases)
-declare_experiments(slow pekko pekko-reno pekko-large sharding erlang etcd-faults balancers serf kubernetes)
+declare_experiments(slow pekko pekko-large sharding erlang etcd-faults balancers serf kubernetes)
 
 # The notebooks, with a few seeds.
 file(GLOB notebooks CONFIGURE_DEPENDS "${PROJECT_SOURCE_DIR}/notebooks/*.ipynb")

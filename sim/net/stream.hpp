@@ -38,8 +38,7 @@ struct StreamSettings {
   Duration give_up = std::chrono::minutes{5};
   /// See ConnectionSettings. Each connection sets it for itself.
   bool waits_after_timeout = false;
-  /// Empty if the scenario does not set it. That runs like `none`, but the report may add a note.
-  std::optional<Congestion> congestion{};
+  Congestion congestion = Congestion::reno;
   /// With congestion control: the most bytes after the oldest unacknowledged one. Source: Linux, half of the
   /// largest tcp_rmem.
   Bytes receive_window{3'145'728};

@@ -133,7 +133,6 @@ RunReport make_report(const Simulation& simulation, const Story& story, const Re
   report.replay = options.program + " run " + again + seed;
   report.watch = options.program + " gui " + again;
   if (options.with_warnings) report.warnings = run_warnings(simulation);
-  report.notes = run_notes(simulation);
   report.lanes = make_lanes(simulation, story);
   report.picture = make_picture(simulation, story, options.columns);
   if (options.with_numbers)

@@ -284,7 +284,7 @@ struct RunReport {
   UserText outcome_words;
   /// The names and hashes of the user's programs.
   std::vector<std::pair<std::string, std::uint64_t>> programs;
-  /// From run_notes().
+  /// Why a part of the report is missing.
   std::vector<UserText> notes;
 
   std::size_t as_stated() const;

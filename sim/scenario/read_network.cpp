@@ -21,12 +21,10 @@ constexpr Text kLinkSaysNothing{"these links have no setting", "estos enlaces no
 constexpr Text kKindOfLinks{"an object of links, as in {\"a - b\": {\"delay\": \"40ms\"}}",
                             "un objeto de enlaces, como en {\"a - b\": {\"delay\": \"40ms\"}}"};
 
-/// Packets that a buffer may be said to hold.
-constexpr Text kWindowNeedsReno{R"(has no effect without congestion control; add "congestion": "reno")",
-                                R"(no tiene efecto sin control de congestión; añada "congestion": "reno")"};
 constexpr Text kMtuBelowTcp{"must exceed the {} bytes of TCP's headers; Ethernet has \"1500B\"",
                             "debe superar los {} bytes de las cabeceras de TCP; Ethernet tiene \"1500B\""};
 
+/// Packets that a buffer may be said to hold.
 constexpr std::int64_t kMostBufferedPackets = 1'000'000'000;
 /// A fragment is one packet: what its length is counted in ends here. Unit: bytes.
 constexpr std::int64_t kLargestFragment = 1'000'000'000;
@@ -88,8 +86,6 @@ void read_streams(Reading& reading, const Spot& spot) {
   if (const auto congestion = object.find("congestion"))
     if (const auto word = reading.read_word(*congestion, words_of(KeyKind::congestion)))
       streams.congestion = static_cast<Congestion>(*word);
-  if (const auto window = object.find("receive-window"); window && !object.find("congestion"))
-    reading.error(*window, say(kWindowNeedsReno));
   if (streams.fragment.count > kLargestFragment)
     reading.error(*object.find("fragment"),
                   say(kReadFragment, shown(to_text(Quantity{Unit::bytes, kLargestFragment}))));

@@ -19,9 +19,9 @@ Samples choose_queue(const Paper& paper, std::int64_t n, std::uint64_t seed, Lab
   const auto trial =
       laboratory.trial(fmt::format(R"({{"length": "{}", "measure-from": "{}",
         "nodes": {{
-          "users": {{"stack": [{{"load": {{"rate": "{}", "patience": "0s", "history": false,
+          "users": {{"stack": [{{"load": {{"rate": "{}", "patience": "0s", "history": false, "transport": "datagrams",
                                            "targets": "balancer"}}}}]}},
-          "balancer": {{"stack": [{{"load-balancer": {{"targets": "server", "timeout": "0s",
+          "balancer": {{"stack": [{{"load-balancer": {{"targets": "server", "timeout": "0s", "transport": "datagrams",
                                     "policy": {{"power-of-d": {{"d": {}}}}}}}}}]}},
           "server": {{"count": {}, "stack": [{{"server": {{"service": {{"exponential": {{"mean": "1s"}}}}}}}}]}}}},
         "network": {{"delay": "0ns"}}}})",
@@ -52,8 +52,8 @@ Samples balls_into_bins(const Paper& paper, std::uint64_t seed, Laboratory& labo
       fmt::format(R"({{"length": "{}",
         "nodes": {{
           "hand": {{"stack": [{{"load": {{"rate": "1/1ms", "arrivals": "steady", "patience": "0s",
-                                          "history": false, "targets": "balancer"}}}}]}},
-          "balancer": {{"stack": [{{"load-balancer": {{"targets": "bin", "timeout": "0s",
+                                          "history": false, "transport": "datagrams", "targets": "balancer"}}}}]}},
+          "balancer": {{"stack": [{{"load-balancer": {{"targets": "bin", "timeout": "0s", "transport": "datagrams",
                                     "policy": {{"power-of-d": {{"d": {}, "distinct": false}}}}}}}}]}},
           "bin": {{"count": {}, "stack": [{{"server": {{"service": "36500d"}}}}]}}}},
         "network": {{"delay": "0ns"}}}})",

@@ -35,11 +35,11 @@ Samples cross_phi(const Paper& paper, std::uint64_t seed, Laboratory& laboratory
   const auto trial = laboratory.trial(
       fmt::format(R"({{"length": "{length}",
         "nodes": {{
-          "watcher": {{"stack": [{{"phi-accrual": {{"heartbeat-interval": "{mu}", "threshold": 300,
+          "watcher": {{"stack": [{{"phi-accrual": {{"heartbeat-interval": "{mu}", "threshold": 300, "phase": "lock-step",
             "max-sample-size": {window}, "min-std-deviation": "1ms", "acceptable-heartbeat-pause": "0ns",
             "expected-response-after": "{length}", "unreachable-nodes-reaper-interval": "{length}",
             "tail": "{tail}", "monitor": {{"list": {{"nodes": "watched"}}}}}}}}]}},
-          "watched": {{"stack": [{{"phi-accrual": {{"heartbeat-interval": "{length}",
+          "watched": {{"stack": [{{"phi-accrual": {{"heartbeat-interval": "{length}", "phase": "lock-step",
             "unreachable-nodes-reaper-interval": "{length}", "monitor": {{"list": {{"nodes": "watched"}}}}}}}}]}}}},
         "network": {{"delay": "0ns"}},
         "timeline": [

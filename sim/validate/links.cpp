@@ -16,6 +16,9 @@ constexpr Text kSkipTopology{"scenarios have no topologies yet", "los escenarios
 
 using Rule = ParameterRule;
 
+/// The formulas assume whole messages, and queues and senders that nothing limits.
+constexpr std::string_view kIdealTcp = R"("streams": {"congestion": "none"})";
+
 /// A source of traffic, a link, a sink. `source` and `network` are members of JSON objects. Times in seconds.
 std::string link_scenario(double length, double from, const std::string& source, const std::string& network,
                           const std::string& timeline = "") {
@@ -48,7 +51,7 @@ Samples md1(const Paper& paper, std::uint64_t seed, Laboratory& laboratory) {
   const auto trial = laboratory.trial(
       link_scenario(span.length, span.warm_up,
                     fmt::format(R"("rate": "{}", "size": "1250B", "to": "sink")", rate_of(rho / kService)),
-                    R"("delay": "0ns", "bandwidth": "10Mbit/s")"),
+                    fmt::format(R"("delay": "0ns", "bandwidth": "10Mbit/s", {})", kIdealTcp)),
       seed);
   trial->run();
   return {trial->mean("network.sojourn") / (kService * 1e9)};
@@ -62,7 +65,7 @@ Samples mm1k(const Paper& paper, std::uint64_t seed, Laboratory& laboratory) {
   const auto trial = laboratory.trial(
       link_scenario(
           span.length, span.warm_up,
-          fmt::format(R"("rate": "{}", "size": "125kB", "sizes": "exponential", "to": "sink")",
+          fmt::format(R"("rate": "{}", "size": "125kB", "sizes": "exponential", "to": "sink", "transport": "datagrams")",
                       rate_of(rho / kService)),
           fmt::format(R"("delay": "0ns", "bandwidth": "1Gbit/s", "buffer-packets": {})", paper.integer("K"))),
       seed);
@@ -98,10 +101,10 @@ Samples head_of_line(const Paper& paper, std::uint64_t seed, Laboratory& laborat
   const std::string command =
       R"({{"at": "1s", "do": "bulk.send", "on": "source", "to": "sink", "size": "{}B"}})";
   const auto trial = laboratory.trial(
-      link_scenario(2 + 1.01 * (size + 100) / speed + paper.number("latency_s"), 0, "",
-                    fmt::format(R"("delay": "{}", "bandwidth": "{}bit/s")",
+      link_scenario(2 + 1.01 * (size + 100) / speed + paper.number("latency_s"), 0, R"("transport": "datagrams")",
+                    fmt::format(R"("delay": "{}", "bandwidth": "{}bit/s", {})",
                                 duration_of_seconds(paper.number("latency_s")),
-                                static_cast<std::int64_t>(speed * 8 + 0.5)),
+                                static_cast<std::int64_t>(speed * 8 + 0.5), kIdealTcp),
                     fmt::format(fmt::runtime(command + "," + command), paper.integer("M"), 100)),
       seed);
   MarkWatch delivered(*trial, "bulk", "delivered", {"took"});
@@ -122,7 +125,7 @@ Samples head_of_line_in_fragments(const Paper& paper, std::uint64_t seed, Labora
       link_scenario(
           4 + 1.1 * transfer + 10 * paper.number("latency_s"), 0, R"("lane": "data")",
           fmt::format(R"("delay": "{}", "bandwidth": "{}bit/s",
-                                   "streams": {{"fragment": "{}B", "window": "1B", "interleave": true, "buffer": "4GB"}})",
+                                   "streams": {{"congestion": "none", "fragment": "{}B", "window": "1B", "interleave": true, "buffer": "4GB"}})",
                       duration_of_seconds(paper.number("latency_s")),
                       static_cast<std::int64_t>(speed * 8 + 0.5), paper.integer("fragment")),
           fmt::format(R"({{"at": "1s", "do": "bulk.send", "on": "source", "to": "sink", "size": "100B"}},

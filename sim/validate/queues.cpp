@@ -39,7 +39,7 @@ Samples queue(const Paper& paper, std::uint64_t seed, Laboratory& laboratory, st
   const auto trial =
       laboratory.trial(fmt::format(R"({{"length": "{}", "measure-from": "{}",
         "nodes": {{
-          "users": {{"stack": [{{"load": {{"rate": "{}", "patience": "0s", "history": false,
+          "users": {{"stack": [{{"load": {{"rate": "{}", "patience": "0s", "history": false, "transport": "datagrams",
                                            "targets": "server"}}}}]}},
           "server": {{"stack": [{{"server": {{"service": {}, "stages": {}, "workers": {}}}}}]}}}},
         "network": {{"delay": "0ns"}}}})",

@@ -16,7 +16,7 @@ double served_by_cores(const Paper& paper, std::int64_t cores, std::uint64_t see
       fmt::format(R"({{"length": "10d", "cost": {{"sizes": {{"own": {{"cores": {}}}}}}},
         "nodes": {{
           "user": {{"stack": [{{"load": {{"arrivals": {{"closed": {{"users": 1, "think": "0s"}}}}, "patience": "0s",
-                                          "history": false, "targets": "server"}}}}]}},
+                                          "history": false, "transport": "datagrams", "targets": "server"}}}}]}},
           "server": {{"size": "own", "serial": {:.12f}, "crosstalk": {:.12f},
                       "stack": [{{"service": {{"operations": {{"job": {{"work": "{}"}}}}}}}}]}}}},
         "network": {{"delay": "0ns"}}}})",
@@ -41,7 +41,7 @@ Samples limited_queue(const Paper& paper, std::uint64_t seed, Laboratory& labora
   const auto trial = laboratory.trial(
       fmt::format(R"({{"length": "{}", "measure-from": "{}",
         "nodes": {{
-          "users": {{"stack": [{{"load": {{"rate": "{}", "patience": "0s", "history": false, "targets": "server"}}}}]}},
+          "users": {{"stack": [{{"load": {{"rate": "{}", "patience": "0s", "history": false, "transport": "datagrams", "targets": "server"}}}}]}},
           "server": {{"stack": [{{"server": {{"service": {{"exponential": {{"mean": "1s"}}}}, "workers": {},
                                               "queue": {{"bounded": {{"places": {}}}}}}}}}]}}}},
         "network": {{"delay": "0ns"}}}})",
@@ -71,8 +71,8 @@ std::unique_ptr<Trial> run_fan_out(const FanOut& fan, std::uint64_t seed, Labora
   auto trial = laboratory.trial(
       fmt::format(R"({{"length": "{}", "measure-from": "{}",
         "nodes": {{
-          "users": {{"stack": [{{"load": {{{}, "patience": "0s", "history": false, "targets": "front"}}}}]}},
-          "front": {{"stack": [{{"service": {{"workers": 1000000, "timeout": "0s",
+          "users": {{"stack": [{{"load": {{{}, "patience": "0s", "history": false, "transport": "datagrams", "targets": "front"}}}}]}},
+          "front": {{"stack": [{{"service": {{"workers": 1000000, "timeout": "0s", "transport": "datagrams",
                      "operations": {{"all": {{"steps": [{{"call": {{"to": "leaf", "each": true}}}}]}}}}}}}}]}},
           "leaf": {{"count": {}, "stack": [{{"server": {{{}}}}}]}}}},
         "network": {{"delay": "0ns"}}}})",

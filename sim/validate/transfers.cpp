@@ -26,7 +26,7 @@ Samples one_transfer(const Paper& paper, std::uint64_t /*seed*/, Laboratory& lab
   const std::string scenario = fmt::format(
       R"({{"length": "24h", "nodes": {{"n": {{"names": "a, b", "stack": [{{"bulk": {{"lane": "data"}}}}]}}}},
       "network": {{"delay": "{}", "bandwidth": "{}bit/s", "buffer-packets": {},
-                   "links": {{"a -> b": {{"loss": "{:.6f}%"}}}}, "streams": {{"congestion": "reno"}}}},
+                   "links": {{"a -> b": {{"loss": "{:.6f}%"}}}}}},
       "timeline": [{{"at": "1s", "do": "bulk.send", "on": "a", "to": "b", "size": "{}B"}}]}})",
       duration_of_seconds(paper.number("rtt_ms") / 2000), std::llround(paper.number("mbit") * 1e6),
       paper.integer("queue_packets"), 100 * paper.number("loss"), paper.integer("bytes"));
@@ -42,8 +42,7 @@ std::string router_scenario(std::string_view further_steps) {
   return fmt::format(
       R"({{"length": "2min", "nodes": {{"n": {{"names": "a, b, c", "stack": [{{"bulk": {{"lane": "data"}}}}]}}, "r": {{"stack": []}}}},
       "network": {{"topology": {{"links": ["a - r", "c - r", "r - b"]}}, "delay": "1ms", "bandwidth": "1Gbit/s",
-                   "links": {{"r - b": {{"delay": "24ms", "bandwidth": "10Mbit/s", "buffer-packets": 100}}}},
-                   "streams": {{"congestion": "reno"}}}},
+                   "links": {{"r - b": {{"delay": "24ms", "bandwidth": "10Mbit/s", "buffer-packets": 100}}}}}},
       "timeline": [{{"at": "1s", "do": "bulk.send", "on": "a", "to": "b", "size": "10MB"}}{}]}})",
       further_steps);
 }

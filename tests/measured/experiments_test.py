@@ -25,19 +25,13 @@ class Series:
     seeds: int | None = None  # None: one run, with the seed of the file
     least: int | None = None  # None: all
     most: int | None = None
-    flags: tuple = ()
     left_out: set = field(default_factory=set)
     variants: int = 0  # in all of its files, without their bases
 
 
-def pekko(*flags):
-    # Heavy loss downed members in 3 of 5 real runs.
-    return [Series("pekko", 26, 20, 12, flags=flags, left_out={"loss-30"}), Series("pekko/loss-30.json", 1, 40, 3, flags=flags)]
-
-
 SERIES = {
-    "pekko": pekko(),
-    "pekko-reno": pekko("--set", '/network/streams={"congestion": "reno"}'),
+    # Heavy loss downed members in 3 of 5 real runs.
+    "pekko": [Series("pekko", 26, 20, 12, left_out={"loss-30"}), Series("pekko/loss-30.json", 1, 40, 3)],
     "pekko-large": [Series("pekko-large", 28, 20, 12)],
     "sharding": [Series("pekko-sharding", 32, 20, 12)],
     # 27 of 30 pairs of real nodes lost the connection in the short cut.
@@ -83,7 +77,7 @@ def failures_of(program, series):
     if variants < series.variants:
         sys.exit(f"{path} has {variants} variants, but it had {series.variants}.")
     seeds = [("--seed", str(seed)) for seed in range(1, series.seeds + 1)] if series.seeds else [()]
-    runs = {(*seed, *series.flags): failures_with(program, files, [*seed, *series.flags]) for seed in seeds}
+    runs = {seed: failures_with(program, files, seed) for seed in seeds}
     least, most = series.least or len(seeds), series.most or len(seeds)
     failures = []
     for file in files:

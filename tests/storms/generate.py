@@ -68,7 +68,7 @@ def draw(family: str, seed: int) -> tuple[random.Random, System, Json]:
     if seed % 5 == 1 and system.survives_resets:  # Its own generator leaves the other draws alone.
         timeline = with_resets_and_names(random.Random(f"resets {family} {seed}"), system, timeline)
     delay = rng.choice(["1ms", {"lognormal": {"median": "5ms", "p99": "20ms"}}])
-    streams: list[Json] = [{}, {"streams": {"congestion": "reno"}}]
+    streams: list[Json] = [{}, {"streams": {"congestion": "none"}}]
     network = {"delay": delay, **rng.choice(streams)}
     return (
         rng,

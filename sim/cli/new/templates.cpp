@@ -268,7 +268,7 @@ constexpr std::string_view kNetsplit = R"json({
   "nodes": {
     "member": {"names": "a..e", "stack": [{"heartbeat": {"timeout": "$timeout"}}]}
   },
-  "network": {"delay": "20ms", "streams": {"congestion": "reno"}},
+  "network": {"delay": "20ms"},
   "timeline": [
     {"name": "cut", "at": "30s", "split": "a..b | c..e", "for": "30s"}
   ],
@@ -297,7 +297,7 @@ constexpr std::string_view kCrash = R"json({
   "nodes": {
     "member": {"names": "a..c", "stack": [{"heartbeat": {"timeout": "3s"}}]}
   },
-  "network": {"delay": "20ms", "streams": {"congestion": "reno"}},
+  "network": {"delay": "20ms"},
   "timeline": [
     {"name": "outage", "title": {"es": "avería"}, "at": "20s", "crash": "b", "for": "20s"}
   ],
@@ -320,7 +320,7 @@ constexpr std::string_view kOneWay = R"json({
   "nodes": {
     "member": {"names": "a..b", "stack": [{"heartbeat": {"timeout": "3s"}}]}
   },
-  "network": {"delay": "20ms", "streams": {"congestion": "reno"}},
+  "network": {"delay": "20ms"},
   "timeline": [
     {"name": "cut", "at": "30s", "cut": "a -> b", "for": "30s"}
   ],

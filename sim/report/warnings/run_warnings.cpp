@@ -149,26 +149,6 @@ std::vector<UserText> run_warnings(const Simulation& simulation) {
   return warnings;
 }
 
-std::vector<UserText> run_notes(const Simulation& simulation) {
-  // By Oddities::UnlikeTcp::Why.
-  constexpr std::array<Text, 3> kUnlikeTcp{
-      {{"With TCP, lost packets would make the transfer from {0} to {1} much slower.",
-        "Con TCP, las pérdidas harían mucho más lenta la transferencia de {0} a {1}."},
-       {"With TCP, the round trip would make the transfer from {0} to {1} much slower.",
-        "Con TCP, el tiempo de ida y vuelta haría mucho más lenta la transferencia de {0} a {1}."},
-       {"The transfer from {0} to {1} floods a queue, where TCP would slow down.",
-        "La transferencia de {0} a {1} satura una cola ante la que TCP frenaría."}}};
-  constexpr Text kUseReno{
-      R"(To model that, write "congestion": "reno" in network.streams. "none" removes this note.)",
-      R"(Para modelarlo, escriba "congestion": "reno" en network.streams. Con "none" desaparece esta nota.)"};
-  const auto& transfer = simulation.oddities().unlike_tcp;
-  if (!transfer) return {};
-  const auto name = [&](NodeId node) { return name_in_sentence(node, simulation.blueprint()); };
-  return {joined(
-      say(kUnlikeTcp.at(static_cast<std::size_t>(transfer->why)), name(transfer->from), name(transfer->to)),
-      " ", say(kUseReno))};
-}
-
 UserText early_failure_note(const Simulation& simulation, std::size_t expectation) {
   const Expectations& plan = simulation.judge().plan();
   const Expectation& planned = plan.expectations[expectation];

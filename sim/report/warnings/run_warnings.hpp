@@ -12,9 +12,6 @@ namespace netsplit {
 /// Empty unless the run is finished.
 std::vector<UserText> run_warnings(const Simulation& simulation);
 
-/// Sentences on settings that would bring the run closer to a real system. `--strict` ignores them.
-std::vector<UserText> run_notes(const Simulation& simulation);
-
 /// A sentence for an `always` or `never` that failed on a cluster's state before the cluster had formed.
 /// Otherwise empty. Requires a judged run.
 UserText early_failure_note(const Simulation& simulation, std::size_t expectation);

@@ -71,13 +71,6 @@ struct Oddities {
   };
   /// Each limit once, in the order of time.
   std::vector<Limit> limits;
-  struct UnlikeTcp {
-    enum class Why : std::uint8_t { loss, distance, queue };
-    Why why = Why::loss;
-    NodeId from, to;
-  };
-  /// The first transfer that congestion control would change much.
-  std::optional<UnlikeTcp> unlike_tcp;
 
   [[gnu::cold]] void meet(const Limit& met) {
     for (const Limit& known : limits)

@@ -135,7 +135,7 @@ std::vector<BackedOffConnection> Transport::backed_off(NodeId from) const {
   if (own == streams_.of_node.end()) return found;
   for (const ConnectionIndex index : own->second) {
     const Connection& c = streams_.connections[index];
-    if (c.from != from || !c.sends() || !c.waits_after_timeout() || !c.flow->sender.is_backed_off() ||
+    if (c.from != from || c.state != Connection::State::open || !c.waits_after_timeout() || !c.flow->sender.is_backed_off() ||
         !c.last_stall)
       continue;
     // No retransmission reaches a former address.

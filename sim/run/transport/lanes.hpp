@@ -81,7 +81,6 @@ class Lanes {
   void note_fragment(const RunState& run, ConnectionIndex index, const Fragment& fragment);
 
   void note_limit(const RunState& run, Connection& c) const;
-  void compare_with_tcp(RunState& run, Connection& c, bool has_overflowed) const;
 
   // connections.cpp and connection_ends.cpp: opening and ending
 

@@ -123,11 +123,8 @@ void Lanes::pump(RunState& run, ConnectionIndex index) {
     if (!fragment) break;
     const NodeId from = c.from;
     on_leaving(run, index, *fragment);
-    if (streams_.controls_congestion) {
+    if (streams_.controls_congestion)
       for (const Fragment& joined : c.flow->sender.joined()) on_leaving(run, index, joined);
-    } else if (run.is_watched() && c.flow->sender.backlog() > kInitialWindowBytes) {
-      compare_with_tcp(run, c, false);
-    }
     const Fate fate = transmit(
         run, index, {.kind = Segment::Kind::fragment, .from = from, .fragment = *fragment}, fragment->bytes);
     const bool holds = fate.queued && transport_.network().last_turn().accepted;
@@ -341,7 +338,7 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
   if (!greet(run, above, index)) return;
   if (streams_.controls_congestion && run.takes_notes())
     note_early(run, streams_.connections[index], segment.fragment, streams_.messages);
-  std::vector<std::uint32_t> completed;
+  std::vector<std::uint32_t> completed = std::exchange(streams_.spare_list, {});
   streams_.connections[index].flow->receiver.receive(segment.fragment, completed);
   transmit(run, index,
            {.kind = Segment::Kind::acknowledge,
@@ -372,6 +369,8 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
     transport_.deliver(run, above, t.event(run.now(), segment.from, node), unpack(t.tag),
                        run.scheduler.now() - t.sent);
   }
+  completed.clear();
+  streams_.spare_list = std::move(completed);
 }
 
 void Lanes::count_delay(RunState& run, std::uint32_t number, FaultId fault) {
@@ -403,9 +402,6 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
   Connection& c = streams_.connections[segment.connection];
   if (fault != kNoFault && c.state == Connection::State::opening) c.handshake_lost_to = fault;
   if (is_rejected) transport_.firewall().reject(run, segment, fault);
-  if (run.is_watched() && why == Drop::queue_full && c.flow.get() != nullptr &&
-      c.flow->sender.backlog() > kEthernetBytes)
-    compare_with_tcp(run, c, true);
   --c.in_flight;
   settle(run, segment.connection);
 }

@@ -55,10 +55,21 @@ struct RemoteUse {
 
 /// The further state of a connection with congestion control.
 struct TcpUse {
-  /// By link: the arrival of the connection's last packet.
-  std::map<std::pair<NodeId, NodeId>, SimTime> arrivals;
+  struct Arrival {
+    NodeId from, to;
+    SimTime time{};
+  };
+  ShortList<Arrival, 2> arrivals;
   /// The sender's limit and losses at the last note.
   std::pair<causes::SendLimit, std::uint32_t> noted{};
+
+  /// The arrival of the connection's last packet over that link. O(links that it has used).
+  SimTime& last_arrival(std::pair<NodeId, NodeId> link) {
+    for (Arrival& one : arrivals)
+      if (std::pair(one.from, one.to) == link) return one.time;
+    arrivals.push_back({link.first, link.second});
+    return arrivals[arrivals.size() - 1].time;
+  }
 };
 
 /// The state of a connection that can carry data.
@@ -71,8 +82,6 @@ struct ConnectionFlow {
   /// The event that looks at the connection when its window opens.
   EventId wake = kNoEvent;
   Rare<TcpUse> tcp;
-  /// The last backlog that was compared with TCP, as a power of two, and Network::changes() at that time.
-  std::pair<std::uint32_t, std::uint32_t> compared{};
 };
 
 /// One way from node to node: all of a stream, or half of a connection that both ends share. When a stream
@@ -260,6 +269,8 @@ struct Streams {
   std::uint32_t next_serial = 0;
   /// The number of messages with StreamMessage::is_held.
   std::size_t held = 0;
+  /// Empty. Its memory saves an allocation for each packet that arrives.
+  std::vector<std::uint32_t> spare_list;
 
   /// Lanes that were opened as connections, as their senders know: they carry nothing unless connected.
   std::set<Key> opened;
