@@ -79,6 +79,7 @@ struct Note {
     measured,    ///< index, amount
     added,       ///< index: a total; amount
     limited,     ///< the `sender` of a lane has a new state
+    rebooked,    ///< the link of a queued `message` has a new speed: waits, lasts, fault
   };
   Kind kind = Kind::wait;
   std::uint8_t index = 0;

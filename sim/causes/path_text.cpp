@@ -80,6 +80,14 @@ constexpr Text kTamperings[] = {
     {"{1} overhears {0}", "{1} escucha {0}"},
     {"the network duplicates {0}", "la red duplica {0}"}};
 
+constexpr Text kInHandshake{"waiting for TCP's handshake, whose answer is in transit from {0} to {1}",
+                            "esperando a que se establezca la conexión TCP, cuya respuesta viaja de {0} a {1}"};
+
+/// Only a handshake delays a message in the opposite direction.
+bool waits_for_handshake(const Row& row, const Row& sent) {
+  return row.kind == Row::Kind::delayed && row.node == sent.other && row.other == sent.node;
+}
+
 }  // namespace
 
 UserText PathText::name(NodeId node) const {
@@ -210,6 +218,8 @@ UserText PathText::place(const Span& span) const {
                        row.fault);
     case Span::Kind::transit: {
       const RowId sent = walker_.sending_of(span.row);
+      if (sent != kNoRow && waits_for_handshake(row, at(sent)))
+        return with_step(say(kInHandshake, name(row.node), name(row.other)), row.fault);
       return with_step(
           sent == kNoRow ? say(kInTransit) : say(kInTransitTo, name(at(sent).node), name(at(sent).other)),
           row.kind == Row::Kind::delayed ? row.fault : kNoFault);
@@ -233,6 +243,7 @@ UserText PathText::place(const TimePart& part) const {
   if (part.longest.kind != Span::Kind::transit || part.count == 1 || sent == kNoRow)
     return place(part.longest);
   const Row& row = at(part.longest.row);
+  if (waits_for_handshake(row, at(sent))) return place(part.longest);
   return with_step(say(kInTransitMany, part.count, name(at(sent).node), name(at(sent).other)),
                    row.kind == Row::Kind::delayed ? row.fault : kNoFault);
 }

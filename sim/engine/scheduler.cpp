@@ -1,5 +1,7 @@
 #include "sim/engine/scheduler.hpp"
 
+#include <algorithm>
+
 namespace netsplit {
 
 Scheduler::Scheduler(EventId first) : next_sequence_(first.value) {
@@ -12,6 +14,18 @@ void Scheduler::next_batch(SimTime limit, std::vector<Event>& out) {
   if (!queue_.pop(limit, event)) return;
   do out.push_back(event);
   while (queue_.pop(now(), event));
+}
+
+void Scheduler::revise(const std::function<bool(Event&)>& keeps) {
+  const SimTime present = now();
+  std::vector<Event> all;
+  all.reserve(pending());
+  for (Event event; queue_.pop(kForever, event);) all.push_back(event);
+  std::ranges::sort(all, {}, &Event::word);
+  queue_ = EventQueue();
+  queue_.advance_to(present);
+  for (Event& event : all)
+    if (keeps(event)) queue_.push(event);
 }
 
 }  // namespace netsplit

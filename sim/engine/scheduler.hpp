@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "sim/base/ids.hpp"
@@ -56,6 +57,10 @@ class Scheduler {
   /// are scheduled for that instant afterwards form the next batch. So a caller that wants another order
   /// among equals, such as shuffled ties, permutes batches and never goes against cause and effect.
   void next_batch(SimTime limit, std::vector<Event>& out);
+
+  /// Shows each pending event to `keeps`, in the order of their numbers. It may give the event another time,
+  /// from now() on, or return false to remove it. It must not schedule. O(n log n) in the pending events.
+  void revise(const std::function<bool(Event&)>& keeps);
 
   /// Moves now() forward without an event. Requires now() <= time <= next_time().
   void advance_to(SimTime time) { queue_.advance_to(time); }

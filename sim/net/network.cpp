@@ -67,6 +67,7 @@ void Network::begin(Condition condition) {
   const Condition& begun = conditions_.emplace(key, std::move(condition)).first->second;
   keys_by_fault_.emplace(begun.fault, key);
   if (adds_duplicates(begun)) ++duplicating_;
+  if (begun.change.bandwidth) has_new_bandwidth_ = true;
   if (changes_left_ == 0 || !split_cells(begun)) return rebuild();
   --changes_left_;
   add_to_cells(begun, key);
@@ -80,6 +81,7 @@ std::size_t Network::end_those(const std::vector<std::uint32_t>& keys) {
     const Condition& condition = ended.insert(conditions_.extract(key)).position->second;
     keys_by_fault_.erase({condition.fault, key});
     if (adds_duplicates(condition)) --duplicating_;
+    if (condition.change.bandwidth) has_new_bandwidth_ = true;
   }
   if (conditions_.empty() || changes_left_ < keys.size()) {
     rebuild();
@@ -166,7 +168,12 @@ Fate Network::through(const Line& line, Draws& draws, FaultId degraded, const Pa
   if (bytes > link.mtu.count)
     return {.drop = Drop::too_big, .fault = bytes > line.own_mtu.count ? kNoFault : degraded};
   const std::size_t index = state_of_.find_or_add(key.from, key.to);
-  if (index == states_.size()) states_.emplace_back();
+  if (index == states_.size()) {
+    first_of_sender_.resize(links_->nodes());
+    states_.push_back({.next_of_sender = std::exchange(first_of_sender_[key.from.index()],
+                                                       static_cast<std::uint32_t>(index + 1))});
+  }
+  last_state_ = index;
   LinkState& state = states_[index];
   if (link.bursts) {
     if (!state.bursts) {
@@ -195,6 +202,25 @@ Fate Network::through(const Line& line, Draws& draws, FaultId degraded, const Pa
     fate.delay += draw(link.reorder->by, draws.unit());
   if (link.corrupt.value > 0 && draws.unit() <= link.corrupt.value) fate.drop = Drop::corrupted;
   return fate;
+}
+
+void Network::stop_sending(NodeId node, SimTime now) {
+  if (first_of_sender_.empty()) return;
+  for (std::uint32_t next = first_of_sender_[node.index()]; next != 0; next = states_[next - 1].next_of_sender)
+    if (auto packets = states_[next - 1].transmitter.clear(now); !packets.empty())
+      queue_changes_.push_back({node, state_of_.to(next - 1), std::move(packets)});
+}
+
+std::vector<Network::QueueChange> Network::take_queue_changes(SimTime now) {
+  for (std::size_t i = 0; has_new_bandwidth_ && i < states_.size(); ++i) {
+    if (states_[i].transmitter.free_at() <= now) continue;
+    const NodeId from = state_of_.from(i), to = state_of_.to(i);
+    if (auto packets = states_[i].transmitter.change_speed(now, line_now(from, to).link.bandwidth);
+        !packets.empty())
+      queue_changes_.push_back({from, to, std::move(packets)});
+  }
+  has_new_bandwidth_ = false;
+  return std::exchange(queue_changes_, {});
 }
 
 double Network::busiest(SimTime now) const {

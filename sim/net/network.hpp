@@ -106,6 +106,20 @@ class Network {
   }
   /// The transmitter's word on the last packet whose fate has `queued`.
   const Transmitter::Turn& last_turn() const { return last_turn_; }
+  /// Notes the event in which that packet arrives. Requires that its transmitter has accepted it.
+  void name_last_packet(EventId arrival) { states_[last_state_].transmitter.name_last(arrival); }
+
+  /// The packets of one direction that no longer leave when it was planned, in their order.
+  struct QueueChange {
+    NodeId from, to;
+    std::vector<Transmitter::Change> packets;
+  };
+  /// Empties the transmitters of a host that has died. O(its links that have carried a packet).
+  void stop_sending(NodeId node, SimTime now);
+  /// Returns the effects of stop_sending() and of new bandwidths since the last call. Call it at the instant
+  /// of such a change, and before the next packet. O(transmitters) after a new bandwidth.
+  std::vector<QueueChange> take_queue_changes(SimTime now);
+
   /// Packets of the bad run that ended with the last packet sent; 0 if none did.
   std::uint64_t last_bad_run() const { return last_bad_run_; }
   /// The share of the time until `now` in which the busiest transmitter was busy. Range [0, 1].
@@ -273,9 +287,16 @@ class Network {
   struct LinkState {
     Transmitter transmitter;
     std::optional<BurstState> bursts;
+    /// The next state of the same sender, plus 1. 0: there is none.
+    std::uint32_t next_of_sender = 0;
   };
   PairIndex state_of_;
   std::vector<LinkState> states_;
+  /// By node, as LinkState::next_of_sender. Empty while there is no state.
+  std::vector<std::uint32_t> first_of_sender_;
+  std::vector<QueueChange> queue_changes_;
+  bool has_new_bandwidth_ = false;
+  std::size_t last_state_ = 0;
   Transmitter::Turn last_turn_;
   std::uint64_t last_bad_run_ = 0;
   std::int64_t bytes_taken_ = 0;

@@ -132,6 +132,14 @@ void StreamSender::handed(SimTime leaves) {
   in_link_ += o.fragment.bytes;
 }
 
+void StreamSender::move_departures(const std::map<SimTime, SimTime>& times) {
+  const auto move = [&](SimTime& time) {
+    if (const auto found = times.find(time); found != times.end()) time = found->second;
+  };
+  for (Outstanding& o : outstanding_) move(o.left);
+  for (Leaving& one : leaving_) move(one.at);
+}
+
 void StreamSender::settle(Outstanding& o) {
   if (o.acknowledged) return;
   o.acknowledged = true;

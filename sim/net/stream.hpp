@@ -87,6 +87,8 @@ class StreamSender {
   /// The fragment of the last next() will have left the link's transmitter at that time; `now` if nothing
   /// holds it there.
   void handed(SimTime leaves);
+  /// The link has a new speed. `times` maps the planned departures of its packets to the new ones.
+  void move_departures(const std::map<SimTime, SimTime>& times);
   /// A transmission of the fragment `sequence` has arrived, and all before `expected`.
   void acknowledged(SimTime now, std::uint32_t sequence, std::uint32_t transmission, std::uint32_t expected);
   /// The deadline has passed: the oldest fragment goes again, and the next deadline is twice as far.

@@ -1,12 +1,21 @@
 #include "sim/net/transmitter.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/invariant.hpp"
 #include "sim/base/law.hpp"
 #include "sim/net/congestion.hpp"
 
 namespace netsplit {
+namespace {
+
+/// An absurd queue stops growing at the end of time.
+SimTime end_of_sending(SimTime start, Duration takes) {
+  return kForever - start <= takes ? kForever - Duration{1} : start + takes;
+}
+
+}  // namespace
 
 Duration serialisation(std::int64_t bytes, Bandwidth bandwidth) {
   INVARIANT(bandwidth.bits_per_second > 0, "a transmitter without speed");
@@ -46,12 +55,43 @@ Transmitter::Turn Transmitter::offer(SimTime now, std::uint32_t bytes, const Lin
   const SimTime starts = std::max(now, free_at_);
   turn.waited = starts - now;
   turn.serialised = serialisation(bytes, link.bandwidth);
-  // An absurd queue stops growing at the end of time.
-  free_at_ = kForever - starts <= turn.serialised ? kForever - Duration{1} : starts + turn.serialised;
+  free_at_ = end_of_sending(starts, turn.serialised);
+  speed_ = link.bandwidth;
   busy_ += turn.serialised;
-  waiting_.push_back({free_at_, bytes});
+  waiting_.push_back({.leaves = free_at_, .bytes = bytes});
   waiting_bytes_ += bytes;
   return turn;
+}
+
+std::vector<Transmitter::Change> Transmitter::change_speed(SimTime now, Bandwidth speed) {
+  forget_until(now);
+  if (waiting_.empty() || speed.bits_per_second == speed_.bits_per_second) return {};
+  // The first packet is in transmission.
+  const double seconds_left = std::chrono::duration<double>(waiting_[head_].leaves - now).count();
+  const auto rest = static_cast<std::int64_t>(seconds_left * static_cast<double>(speed_.bits_per_second) / 8);
+  std::vector<Change> changes;
+  SimTime free = now;
+  for (std::size_t i = head_; i < waiting_.size(); ++i) {
+    Waiting& packet = waiting_[i];
+    const SimTime starts = free;
+    if (speed.bits_per_second > 0)
+      free = end_of_sending(starts, serialisation(i == head_ ? rest : packet.bytes, speed));
+    changes.push_back({packet.arrival, std::exchange(packet.leaves, free), starts, free});
+  }
+  busy_ += free - std::exchange(free_at_, free);
+  speed_ = speed;
+  return changes;
+}
+
+std::vector<Transmitter::Change> Transmitter::clear(SimTime now) {
+  forget_until(now);
+  if (waiting_.empty()) return {};
+  std::vector<Change> changes;
+  for (std::size_t i = head_; i < waiting_.size(); ++i)
+    changes.push_back({waiting_[i].arrival, waiting_[i].leaves});
+  busy_ += now - std::exchange(free_at_, now);
+  forget_until(kForever);
+  return changes;
 }
 
 std::uint32_t Transmitter::packets(SimTime now) const {

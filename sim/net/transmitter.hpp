@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "sim/base/ids.hpp"
 #include "sim/base/random.hpp"
 #include "sim/base/time.hpp"
 #include "sim/base/units.hpp"
@@ -16,7 +17,7 @@ namespace netsplit {
 Duration serialisation(std::int64_t bytes, Bandwidth bandwidth);
 
 /// A first-in first-out transmitter with a buffer: packets leave one after the other at the link's speed; one
-/// that finds the buffer full is refused (tail drop). What has been accepted keeps its place and its speed.
+/// that finds the buffer full is refused (tail drop).
 /// A value. O(1) amortised a packet.
 class Transmitter {
  public:
@@ -37,6 +38,21 @@ class Transmitter {
   /// packets, 150 kB and the bytes of one round trip, whichever comes last.
   Turn offer_to_router(SimTime now, std::uint32_t bytes, const Link& link);
 
+  /// Notes the event in which the packet that was just accepted arrives.
+  void name_last(EventId arrival) { waiting_.back().arrival = arrival; }
+
+  /// A waiting packet that leaves at another time than planned.
+  struct Change {
+    /// kNoEvent if the packet never arrives.
+    EventId arrival;
+    /// When its last bit was to leave, and when its first and its last bit now do. kForever: never.
+    SimTime planned{}, starts = kForever, leaves = kForever;
+  };
+  /// Sends all bits that have not left at `now` at that speed, or at once if it is 0. O(packets).
+  std::vector<Change> change_speed(SimTime now, Bandwidth speed);
+  /// Drops all packets whose last bit has not left at `now`. O(packets).
+  std::vector<Change> clear(SimTime now);
+
   /// When the last packet accepted so far will have left.
   SimTime free_at() const { return free_at_; }
   /// How long it has been transmitting until `now`.
@@ -48,6 +64,7 @@ class Transmitter {
  private:
   struct Waiting {
     SimTime leaves{};
+    EventId arrival = kNoEvent;
     std::uint32_t bytes = 0;
   };
 
@@ -55,6 +72,8 @@ class Transmitter {
 
   SimTime free_at_{};
   Duration busy_{0};
+  /// Invariant: the times of all waiting packets assume this speed.
+  Bandwidth speed_{0};
   /// In the order in which they leave; those before `head_` have left.
   std::vector<Waiting> waiting_;
   std::size_t head_ = 0;

@@ -159,7 +159,7 @@ void Processors::abandon_work(RunState& run, Transport& transport, NodeId node, 
     if (run.is_watched()) run.tell(lost.told);
     transport.drop_packet(
         run, Event::make(run.scheduler.now(), lost.told.event, lost.tag, lost.key.to, lost.body.value),
-        unpack(lost.tag), Drop::crashed, fault);
+        unpack(lost.tag), Drop::unsent, fault);
   }
   while (!p.arrivals.empty()) transport.discard(run, p.arrivals.take().event, Drop::crashed, fault);
 }

@@ -67,6 +67,7 @@ RowId Recorder::add_note(const Note& note) {
                                    .detail = note.drop,
                                    .node = note.node,
                                    .fault = note.fault});
+    case NoteKind::rebooked: rebook(note); break;
     case NoteKind::armed: add_armed(note); break;
     case NoteKind::disarmed:
       if (const RowId armed = graph_.row_of(note.message); armed != kNoRow) graph_.rows[armed].until = now_;
@@ -182,6 +183,24 @@ RowId Recorder::add_booking(const Note& note, RowId parent) {
   row.time = row.until;
   row.until = detail::later(row.time, note.lasts);
   return add(row, parent);
+}
+
+void Recorder::rebook(const Note& note) {
+  const SimTime starts = detail::later(now_, note.waits), leaves = detail::later(starts, note.lasts);
+  RowId id = graph_.row_of(note.message);
+  if (id != kNoRow && graph_.rows[id].kind == Row::Kind::delayed) {
+    graph_.rows[id].time = leaves;
+    id = graph_.rows[id].parent;
+  }
+  if (id == kNoRow || graph_.rows[id].kind != Row::Kind::take || graph_.rows[id].index != kLink) return;
+  Row& take = graph_.rows[id];
+  take.until = leaves;
+  if (note.fault != kNoFault) take.fault = note.fault;
+  if (take.time <= now_) return;
+  Row& wait = graph_.rows[take.parent];
+  INVARIANT(wait.kind == Row::Kind::wait, "a packet that has not begun to leave waits");
+  take.time = wait.until = starts;
+  wait.fault = take.fault;
 }
 
 RowId Recorder::add_crossing(const Note& note) {

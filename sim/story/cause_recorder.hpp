@@ -61,6 +61,8 @@ class Recorder {
   RowId add_crossing(const Note& note);
   /// Adds the wait, if there is one, and the take of a queue that computes its times ahead.
   RowId add_booking(const Note& note, RowId parent);
+  /// Corrects the booking of a message whose link has a new speed.
+  void rebook(const Note& note);
   void add_armed(const Note& note);
   void add_value(const Note& note);
   void resume(const Note& note);

@@ -55,6 +55,7 @@ bool is_met_by_trouble(const Absence::Share& share) {
     case Drop::node_absent:
     case Drop::crashed:
     case Drop::stopped:
+    case Drop::unsent:
     case Drop::stream_reset: return true;
     default: return false;
   }

@@ -27,7 +27,7 @@ static_assert(std::size(kKinds) == static_cast<std::size_t>(RecordKind::sigterm)
 constexpr const char* kDrops[] = {
     "none",    "cut",     "loss",           "degraded",   "node-down",   "node-absent", "no-port",
     "stopped", "crashed", "released",       "queue-full", "corrupted",   "no-route",    "too-many-hops",
-    "moved",   "too-big", "unknown-format", "rejected",   "stream-reset"};
+    "moved",   "too-big", "unknown-format", "rejected",   "stream-reset", "unsent"};
 static_assert(std::size(kDrops) == kDropKinds);
 
 }  // namespace

@@ -88,10 +88,11 @@ enum class Drop : std::uint8_t {
   unknown_format,  // the target does not know its format
   rejected,        // the target's protection found it forged, altered or replayed
   stream_reset,    // its stream broke: an end crashed or gave up
+  unsent,          // it was in a send queue of a node that crashed
 };
 
 /// How many values Drop has.
-inline constexpr std::size_t kDropKinds = static_cast<std::size_t>(Drop::stream_reset) + 1;
+inline constexpr std::size_t kDropKinds = static_cast<std::size_t>(Drop::unsent) + 1;
 
 /// Kebab-case names, as in the JSON trace.
 const char* name_of(RecordKind kind);

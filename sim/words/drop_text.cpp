@@ -41,6 +41,9 @@ constexpr Text sentence_for(Drop drop) {
       return {"rejected by {2} as forged", "{0:se rechazó|se rechazaron} en {2} como falsificación"};
     case Drop::stream_reset:
       return {"dropped when the connection broke", "{0:se descartó|se descartaron} al romperse la conexión"};
+    case Drop::unsent:
+      return {"still in the send queue of a node that crashed",
+              "{0:seguía|seguían} en la cola de envío de un nodo que cayó"};
   }
   return {"dropped", "{0:se descartó|se descartaron}"};
 }

@@ -28,6 +28,7 @@ LostAt lost_at(Drop drop) {
     case Drop::no_route:
     case Drop::too_many_hops:
     case Drop::too_big:
+    case Drop::unsent:
     case Drop::stream_reset: break;
   }
   return LostAt::half_way;

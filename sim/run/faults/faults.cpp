@@ -83,10 +83,13 @@ void Faults::run_step(const Parts& parts) {
            NodeId{due.occurrence + due.position});
   const EventId step = run.current;
   if (has_lost_disks_) parts.above.count_erased_writes();
+  is_in_step_ = true;
   if (due.undo) end_step(parts, due);
   else if (due.position != 0) roll_on(parts, due.fault, due.position, due.occurrence);
   else begin_step(parts, due);
+  is_in_step_ = false;
   run.current = step;
+  parts.transport.revise_queues(run, due.fault);
   parts.above.after_event(step, kNobody);
 }
 

@@ -136,6 +136,8 @@ class Faults {
   Agreement agreement_;
   /// A step has erased a disk at some time.
   bool has_lost_disks_ = false;
+  /// A step revises the queues of links once, at its end, however many hosts it kills.
+  bool is_in_step_ = false;
 };
 
 }  // namespace netsplit

@@ -7,7 +7,7 @@
 namespace netsplit {
 namespace {
 
-constexpr std::uint64_t kMoveHash = hash_name("moves"), kNewNameHash = hash_name("new name");
+constexpr std::uint64_t kMoveHash = hash_name("moves");
 /// The indexes of an event of the kind `restart`. 0 is the restart itself.
 constexpr std::uint8_t kGraceEnds = 1, kRejoins = 2;
 
@@ -92,6 +92,10 @@ void Faults::take_down(const Parts& parts, NodeId node, NodeStatus status, Fault
   parts.calls.clear_timers(run, node);
   parts.calls.let_go_all(run, node);
   drop_process_state(parts, node, status == NodeStatus::absent ? Drop::node_absent : Drop::crashed, fault);
+  // The kernel of a host that survives its process still sends what it has queued.
+  if (parts.transport.has_host_survived(node, run.nodes.incarnation(node))) return;
+  parts.transport.network().stop_sending(node, run.now());
+  if (!is_in_step_) parts.transport.revise_queues(run, fault);
 }
 
 /// Drops the work, the connections and the pause of a process that has ended.
@@ -274,18 +278,7 @@ void Faults::plan_new_name(RunState& run, NodeId node, FaultId fault) {
 
 /// Requires that the node is about to start.
 void Faults::take_new_name(const Parts& parts, NodeId node) {
-  RunState& run = parts.run;
-  const auto planned = new_names_.extract(node);
-  if (!planned) return;
-  parts.transport.rename(node, planned.mapped());
-  run.hash(kNewNameHash, node);
-  if (run.is_watched())
-    run.tell({.kind = RecordKind::moved,
-              .event = run.current,
-              .node = node,
-              .fault = planned.mapped(),
-              .a = parts.transport.addresses().own(node),
-              .b = kWithNewName});
+  if (const auto planned = new_names_.extract(node)) parts.transport.rename(parts.run, node, planned.mapped());
 }
 
 /// A node that is down or absent gets its new size without being held down.

@@ -34,9 +34,18 @@ void Transport::move(NodeId node, FaultId fault) {
   wraps_ = true;
 }
 
-void Transport::rename(NodeId node, FaultId fault) {
+void Transport::rename(RunState& run, NodeId node, FaultId fault) {
+  constexpr std::uint64_t kNewNameHash = hash_name("new name");
   addresses_.rename(node, fault);
   wraps_ = true;
+  run.hash(kNewNameHash, node);
+  if (run.is_watched())
+    run.tell({.kind = RecordKind::moved,
+              .event = run.current,
+              .node = node,
+              .fault = fault,
+              .a = addresses_.own(node),
+              .b = kWithNewName});
 }
 
 }  // namespace netsplit

@@ -171,7 +171,9 @@ void Lanes::hang_up(RunState& run, NodeId node) {
 }
 
 void Lanes::power_off(RunState& run, NodeId node) {
-  if (!run.nodes.is_up(node) && streams_.systems.erase(node) != 0) transport_.forget(run, node);
+  if (run.nodes.is_up(node) || streams_.systems.erase(node) == 0) return;
+  transport_.forget(run, node);
+  transport_.network().stop_sending(node, run.now());
 }
 
 /// Whether the node's process is gone, and its system still does what is left to do.

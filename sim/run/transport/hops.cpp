@@ -79,7 +79,7 @@ Fate Transport::forward(RunState& run, std::uint32_t packet) {
   }
   const SimTime now = run.scheduler.now();
   const Fate fate = network_.send({t.at, next, t.key, now, 0}, t.bytes);
-  measure(run, fate, t.at);
+  on_offered(run, fate, t.at);
   if (run.takes_notes()) {
     if (unpack(t.tag).kind == EventKind::segment)
       lanes().note_crossing(run, t.body.value, {t.at, next}, t.bytes, fate);

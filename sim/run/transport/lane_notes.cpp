@@ -99,6 +99,20 @@ void Lanes::note_crossing(const RunState& run, std::uint32_t number, std::pair<N
     packet.is_fragment = !segment.fragment.last || segment.fragment.again;
   }
   transport_.note_crossing(run, packet, fate);
+  // The messages of a connection that is not open yet wait for the answer to its handshake.
+  if (segment.kind == Segment::Kind::accept && fate.fault != kNoFault && fate.drop == Drop::none &&
+      streams_.connections[segment.connection].state == Connection::State::opening)
+    for (const std::uint32_t waiting : messages)
+      transport_.note_crossing(run, {link.first, link.second, 0, streams_.messages[waiting].id},
+                               {.fault = fate.fault});
+}
+
+EventId Lanes::message_ending_in(std::uint32_t number) const {
+  const Segment& segment = streams_.segments[number];
+  const Fragment& fragment = segment.fragment;
+  const bool ends_one = segment.kind == Segment::Kind::fragment && fragment.last && !fragment.again &&
+                        std::ranges::contains(streams_.connections[segment.connection].messages, fragment.message);
+  return ends_one ? streams_.messages[fragment.message].id : kNoEvent;
 }
 
 void Lanes::note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fault) {

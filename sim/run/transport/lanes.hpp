@@ -2,6 +2,7 @@
 // Sends messages on lanes: opens streams and connections, cuts messages into fragments, and ends connections.
 
 #include <cstdint>
+#include <map>
 #include <optional>
 
 #include "sim/net/network.hpp"
@@ -61,6 +62,16 @@ class Lanes {
                      std::uint32_t bytes, const Fate& fate) const;
   /// The segment is lost or held, so messages wait. Drop::none: its target is paused.
   void note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fault);
+
+  /// The message whose times are those of the segment. kNoEvent if there is none.
+  EventId message_ending_in(std::uint32_t number) const;
+
+  // queue_changes.cpp
+
+  /// A link with packets of the connection has a new speed. `departures` maps the planned times to the new
+  /// ones.
+  void follow_link(RunState& run, ConnectionIndex index, std::pair<NodeId, NodeId> link,
+                   const std::map<SimTime, SimTime>& departures, SimTime last_arrival);
 
   // lane_congestion.cpp
 

@@ -87,7 +87,7 @@ Fate Lanes::transmit(RunState& run, ConnectionIndex index, Segment segment, std:
                                                               .key = combine(who, packet)}));
   }
   const Fate fate = transport_.network().send({from, to, lane, now, packet}, bytes);
-  transport_.measure(run, fate, from);
+  transport_.on_offered(run, fate, from);
   if (run.takes_notes()) note_crossing(run, number, {from, to}, bytes, fate);
   if (fate.drop != Drop::none) {
     lose_segment(run, number, to, fate.fault, fate.drop);
@@ -149,7 +149,7 @@ void Lanes::look_again(RunState& run, ConnectionIndex index) {
   }
   if (!c.sends() || c.flow->wake != kNoEvent) return;
   if (const auto wakes = c.flow->sender.wakes_at())
-    c.flow->wake = run.scheduler.schedule(*wakes, pack(EventKind::stream_wake, 0, kNoLayer), c.from, index);
+    c.flow->wake = run.scheduler.schedule(std::max(*wakes, run.now()), pack(EventKind::stream_wake, 0, kNoLayer), c.from, index);
 }
 
 /// Empty for a plain lane, which only has `give_up`.

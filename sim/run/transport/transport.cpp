@@ -135,7 +135,7 @@ EventId Transport::send_straight(RunState& run, const PacketKey& key, std::uint3
                                  const LeavingMessage& leaving) {
   const Fate fate = network_.send(key, static_cast<std::uint32_t>(leaving.bytes));
   if (fate.queued || network_.last_bad_run() != 0) [[unlikely]]
-    measure(run, fate, key.from);
+    on_offered(run, fate, key.from);
   const std::uint32_t data = body == kNoBody ? key.from.value : body.value;
   if (fate.drop == Drop::none) [[likely]] {
     if (fate.fault != kNoFault) ++run.effect_of(fate.fault).delayed;
@@ -162,14 +162,14 @@ void Transport::tell_leaving(RunState& run, const PacketKey& key, BodyId body, c
   run.tell(told);
 }
 
-/// Adds what the network has measured of a packet that was just sent.
-void Transport::measure(RunState& run, const Fate& fate, NodeId from) {
+void Transport::on_offered(RunState& run, const Fate& fate, NodeId from) {
   if (network_.last_bad_run() != 0)
     run.judge.on_measure(NetworkMeasure::bad_run, static_cast<std::int64_t>(network_.last_bad_run()), from);
   if (!fate.queued) return;
   const Transmitter::Turn& turn = network_.last_turn();
   run.judge.on_measure(NetworkMeasure::found, turn.found, from);
   if (!turn.accepted) return;
+  if (fate.drop == Drop::none) network_.name_last_packet(run.scheduler.next_id());
   run.judge.on_measure(NetworkMeasure::wait, turn.waited.count(), from);
   run.judge.on_measure(NetworkMeasure::sojourn, turn.sojourn().count(), from);
 }

@@ -96,8 +96,9 @@ class Transport final : public Vicinity {
   /// Sends a packet over the next link of its route.
   Fate forward(RunState& run, std::uint32_t packet);
   Event packet_event(const RunState& run, const Transit& t) const;
-  /// Adds a packet's time on its link to the network's metrics.
-  void measure(RunState& run, const Fate& fate, NodeId from = kNobody);
+  /// Adds a packet's time on its link to the network's metrics, and tells its transmitter how to find it. If
+  /// the packet is not dropped, its arrival must be the next event that is scheduled.
+  void on_offered(RunState& run, const Fate& fate, NodeId from);
   /// A packet that was offered to a link. Acknowledgements and handshakes belong to no message.
   struct Offered {
     NodeId from, to;
@@ -121,14 +122,17 @@ class Transport final : public Vicinity {
   std::vector<BackedOffConnection> backed_off(NodeId from) const;
   /// Releases the packets that the fault held. Another cut or hold may stop them again.
   void let_go(RunState& run, FaultId fault);
+  /// Drops the packets that a dead host has not sent, and moves those whose link has a new speed. `fault` gets
+  /// the blame for the drops. O(1) if there are none, otherwise O(n log n) in the pending events.
+  void revise_queues(RunState& run, FaultId fault);
   /// Updates the routes after a change of links or nodes, as soon as the routers have noticed it.
   void follow_changes(RunState& run);
   /// Keeps routes away from nodes that are not there yet.
   void avoid_absent(const NodeTable& nodes);
   /// Gives the node a new address. Packets for the old address are dropped.
   void move(NodeId node, FaultId fault);
-  /// The same, but all nodes know the new address.
-  void rename(NodeId node, FaultId fault);
+  /// The same, but all nodes know the new address. It records the change.
+  void rename(RunState& run, NodeId node, FaultId fault);
   /// Changes the formats that the node writes and reads.
   void speak(RunState& run, NodeId node, FaultId fault, const Format& format);
   /// Lets the intruder of this step listen from now on.
@@ -195,6 +199,11 @@ class Transport final : public Vicinity {
   void set_out(RunState& run, const PacketKey& key, std::uint32_t tag, BodyId body, NodeId via, Record told);
   void hand_over(RunState& run, Above above, std::uint32_t packet);
   void lose(RunState& run, std::uint32_t packet, Drop why, FaultId fault);
+
+  // queue_changes.cpp
+
+  void note_new_departure(RunState& run, const Event& arrival, const Network::QueueChange& link,
+                          const Transmitter::Change& change);
 
   // formats.cpp: message formats
 
