@@ -25,4 +25,11 @@ class Lane : public Label {
   std::string name() const { return text(); }
 };
 
+/// About the largest IP packet. A larger message without a lane takes kLargeLane. Unit: bytes.
+inline constexpr std::int64_t kLargestDatagram = 65'536;
+/// A full buffer of this lane blocks no protocol.
+inline constexpr Lane kLargeLane{"large"};
+/// In place of a lane: the message is one datagram, whatever its size. No file can name this lane.
+inline constexpr Lane kOneDatagram{"(datagram)"};
+
 }  // namespace netsplit

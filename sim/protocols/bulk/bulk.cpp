@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::string_view kArrivals[] = {"poisson", "periodic"};
 constexpr std::string_view kSizes[] = {"constant", "exponential"};
+constexpr std::string_view kBulkTransports[] = {"by-size", "datagrams"};
 
 /// An exponential size with that mean, to the nearest byte, of at least one.
 std::uint32_t exponential_size(std::int64_t mean, double unit) {
@@ -44,8 +45,11 @@ void Bulk::Config::fields(Fields<Config>& f) {
       .synonyms("target, targets, destination")
       .names_peers();
   f("lane", &Config::lane,
-    {"the lane for all messages; default: datagrams",
-     "el carril de todos los mensajes; por defecto, datagramas"});
+    {"the lane for all messages; default: see transport",
+     "el carril de todos los mensajes; por defecto, véase transport"});
+  f.word("transport", &Config::transport, kBulkTransports,
+         {"without a lane. by-size: a message above 64KiB uses TCP; datagrams: each message is one packet, as queueing formulas assume",
+          "si no hay carril. by-size: un mensaje de más de 64KiB usa TCP; datagrams: cada mensaje es un solo paquete, como suponen las fórmulas de colas"});
 }
 
 void Bulk::on_configured(Context<Bulk>& ctx) {
@@ -78,7 +82,9 @@ void Bulk::on_command(Context<Bulk>& ctx, const BulkSend& command) {
 void Bulk::send(Context<Bulk>& ctx, NodeId to, std::uint32_t size, bool commanded) {
   ++sent_;
   bytes_sent_.count += size;
-  ctx.send(to, BulkMessage{ctx.now(), size, commanded}, ctx.config().lane);
+  const Config& config = ctx.config();
+  const bool is_whole = config.lane.none() && config.transport == Transport::datagrams;
+  ctx.send(to, BulkMessage{ctx.now(), size, commanded}, is_whole ? kOneDatagram : config.lane);
 }
 
 void Bulk::on_message(Context<Bulk>& ctx, NodeId from, const BulkMessage& parcel) {

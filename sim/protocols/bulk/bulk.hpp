@@ -94,6 +94,7 @@ struct Bulk {
 
   enum class Arrivals : std::uint8_t { poisson, periodic };
   enum class Sizes : std::uint8_t { constant, exponential };
+  enum class Transport : std::uint8_t { by_size, datagrams };
 
   struct Config {
     Rate rate;
@@ -102,6 +103,7 @@ struct Bulk {
     Sizes sizes = Sizes::constant;
     NodeSet to;
     Lane lane;
+    Transport transport = Transport::by_size;
     static void fields(Fields<Config>& f);
   };
 

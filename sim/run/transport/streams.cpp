@@ -58,7 +58,7 @@ void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, st
   c.flow->sender.add(message, streams_.messages[message].bytes, owner);
   pump(run, index);
   note_sending(run, index, message, stall_of(streams_.connections[index]));
-  if (!has_room(streams_.connections[index], told.layer)) wait_for_room(above, index, told.layer);
+  if (lane != kLargeLane && !has_room(streams_.connections[index], told.layer)) wait_for_room(above, index, told.layer);
 }
 
 /// Hands a packet of a connection to the network, from one of its ends to the other.

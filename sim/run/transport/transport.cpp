@@ -89,7 +89,13 @@ void Transport::send(RunState& run, Above above, const Effect& e, NodeId node, L
     return;
   }
   key.ordinal = run.ordinal++;
-  const Lane lane = e.about.none() ? Lane{} : Lane::of_words(e.about.value, static_cast<std::uint64_t>(e.b));
+  Lane lane;
+  if (!e.about.none()) [[unlikely]] {
+    lane = Lane::of_words(e.about.value, static_cast<std::uint64_t>(e.b));
+    if (lane == kOneDatagram) lane = {};
+  } else if (e.a > kLargestDatagram) [[unlikely]] {
+    if (associations_.stream_for(node, unpack(tag)) == RemoteStream::none) lane = kLargeLane;
+  }
   if (run.nodes.has_processor(node) && !run.layer(layer).supervises) [[unlikely]]
     return above.post(node, {key, lane, tag, body, leaving.record(node, e.node)});
   if (!lane.none()) [[unlikely]]
