@@ -87,7 +87,7 @@ struct Load {
     Label operation{};
     std::uint32_t keys = 1;
     std::uint32_t first_key = 0;
-    serving::Carrier transport = serving::Carrier::datagrams;
+    serving::Carrier transport = serving::Carrier::tcp;
     static void fields(Fields<Config>& f);
   };
 

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "sim/base/law.hpp"
-#include "sim/protocols/services/request_connections.hpp"
 
 namespace netsplit {
 
@@ -67,6 +66,7 @@ void Server::Config::fields(Fields<Config>& f) {
       .synonyms("error-rate");
   f("error-time", &Config::error_time,
     {"time that a worker needs for such an error", "tiempo que necesita un trabajador para un error así"});
+  f.word("transport", &Config::transport, serving::kCarriers, serving::kCarrierHelp);
 }
 
 void Server::on_start(Ctx& ctx) {
@@ -185,7 +185,10 @@ bool Server::errs_at_once(Ctx& ctx, Worker& worker) {
 void Server::on_timer(Ctx& ctx, Timer timer, About subject) {
   if (timer == Timer::breaker) return breaker_.attempt_reset();
   const auto worker = static_cast<std::uint32_t>(subject.value);
-  if (timer == Timer::dependency) return hear_dependency(ctx, worker, false, false);
+  if (timer == Timer::dependency) {
+    connections_.give_up(ctx, workers_[worker].ticket);
+    return hear_dependency(ctx, worker, false, false);
+  }
   if (workers_[worker].errs) return finish(ctx, worker, serving::Result::failed);
   if (ctx.config().depends_on.empty()) return finish(ctx, worker, serving::Result::ok);
   ask_dependency(ctx, worker);
@@ -197,19 +200,33 @@ void Server::ask_dependency(Ctx& ctx, std::uint32_t worker) {
   asking.asked = ++next_asked_;
   asking.asked_at = ctx.now();
   asking.dependency = config.depends_on[turn_++ % config.depends_on.size()];
-  ctx.send(asking.dependency, serving::Request{next_asked_, config.dependency_timeout, asking.job.again});
+  asking.ticket = connections_.send(ctx, config.transport, asking.dependency,
+                                    serving::Request{next_asked_, config.dependency_timeout, asking.job.again});
   ctx.arm(Timer::dependency, config.dependency_timeout, About{worker});
   ++asking_;
   meter(ctx);
 }
 
+std::optional<std::uint32_t> Server::worker_that_asked(std::uint64_t number) const {
+  for (std::uint32_t w = 0; number != 0 && w < workers_.size(); ++w)
+    if (workers_[w].busy && workers_[w].asked == number) return w;
+  return {};
+}
+
 void Server::on_message(Ctx& ctx, NodeId, const serving::Reply& reply) {
   dependency_heard_ = ctx.now();
-  for (std::uint32_t w = 0; w < workers_.size(); ++w) {
-    if (!workers_[w].busy || workers_[w].asked == 0 || workers_[w].asked != reply.number) continue;
-    ctx.disarm(Timer::dependency, About{w});
-    return hear_dependency(ctx, w, reply.result == serving::Result::ok, true);
-  }
+  const auto worker = worker_that_asked(connections_.answered(reply.number, ctx.now()));
+  if (!worker) return;
+  ctx.disarm(Timer::dependency, About{*worker});
+  hear_dependency(ctx, *worker, reply.result == serving::Result::ok, true);
+}
+
+void Server::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
+  const auto lost = connections_.ended(ctx, peer, lane, why);
+  const auto worker = lost ? worker_that_asked(lost->number) : std::nullopt;
+  if (!worker) return;
+  ctx.disarm(Timer::dependency, About{*worker});
+  hear_dependency(ctx, *worker, false, false);
 }
 
 void Server::hear_dependency(Ctx& ctx, std::uint32_t worker, bool went_well, bool answered) {

@@ -16,6 +16,7 @@
 #include "sim/protocols/resilience/retry_load.hpp"
 #include "sim/protocols/server/marks.hpp"
 #include "sim/protocols/services/pods.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 #include "sim/protocols/services/serving.hpp"
 
 namespace netsplit {
@@ -65,6 +66,7 @@ struct Server {
     std::variant<resilience::NoBreaker, resilience::BreakerSettings> breaker;
     Probability errors{0.0};
     Duration error_time = std::chrono::milliseconds{1};
+    serving::Carrier transport = serving::Carrier::tcp;
     static void fields(Fields<Config>& f);
   };
 
@@ -124,6 +126,7 @@ struct Server {
   void on_message(Context<Server>& ctx, NodeId from, const serving::Reply& reply);
   void on_message(Context<Server>&, NodeId, const serving::Checked&) {}
   void on_message(Context<Server>&, NodeId, const serving::LoadIs&) {}
+  void on_ended(Context<Server>& ctx, NodeId peer, Lane lane, ConnectionEnd why);
   void on_indication(Context<Server>& ctx, const Probe& probe);
   void on_timer(Context<Server>& ctx, Timer timer, About worker);
 
@@ -157,6 +160,7 @@ struct Server {
     std::uint64_t asked = 0;
     LocalTime asked_at{};
     NodeId dependency = kNobody;
+    serving::RequestConnections::Ticket ticket = 0;
     resilience::CircuitBreaker::Leave leave{};
   };
 
@@ -166,6 +170,8 @@ struct Server {
   /// Whether a request that a worker takes now is answered with an error at once.
   bool errs_at_once(Ctx& ctx, Worker& worker);
   void ask_dependency(Ctx& ctx, std::uint32_t worker);
+  /// The worker that waits for the answer to that request. O(workers).
+  std::optional<std::uint32_t> worker_that_asked(std::uint64_t number) const;
   /// What became of the question to a dependency; `answered`: it said that it failed.
   void hear_dependency(Ctx& ctx, std::uint32_t worker, bool went_well, bool answered);
   void finish(Ctx& ctx, std::uint32_t worker, serving::Result result);
@@ -209,6 +215,7 @@ struct Server {
   Duration line_time_{0};
   LocalTime line_changed_{};
 
+  serving::RequestConnections connections_;
   resilience::CircuitBreaker breaker_;
   /// Failed trial calls since the breaker opened.
   std::uint32_t failed_trials_ = 0;

@@ -41,7 +41,7 @@ class RequestConnections {
   using Ticket = std::uint64_t;
 
   /// Sends on an idle connection, or on a new one. `request.number` must be below 2^63 + 2^62.
-  template <class Ctx, class Message>
+  template <class ToPort = Port, class Ctx, class Message>
   Ticket send(Ctx& ctx, Carrier carrier, NodeId target, Message request,
               const ConnectionSettings& tcp = kLinuxTcp) {
     if (carrier == Carrier::datagrams || target == ctx.self()) {
@@ -52,7 +52,7 @@ class RequestConnections {
     if (!idle.empty() && ctx.now() - slots_[idle.back()].idle_since > kKeepAlive) close_idle(ctx, target);
     const bool is_new = idle.empty();
     const Slot& slot = occupy({ctx.self(), target}, idle, request.number);
-    if (is_new) ctx.template open<Port>(target, slot.lane, tcp);
+    if (is_new) ctx.template open<ToPort>(target, slot.lane, tcp);
     request.number = slot.ticket;
     ctx.send(target, request, slot.lane);
     return slot.ticket;

@@ -12,6 +12,8 @@ using visits::Wish;
 namespace {
 constexpr Text kNoStore{"that node does not store log-ins: in `kept-by`, name nodes that run `sessions`",
                         "ese nodo no guarda sesiones: indique en `kept-by` nodos que ejecuten `sessions`"};
+/// Servers and their store talk over TCP.
+constexpr Lane kSessionLane{"sessions"};
 }  // namespace
 
 void Sessions::Config::fields(Fields<Config>& f) {
@@ -26,7 +28,7 @@ void Sessions::on_start(Ctx& ctx) {
     targets::tell_of_wrong<Port>(ctx, {store->at}, kNoStore);
   if (const auto* replicated = std::get_if<Replicated>(&ctx.config().kept_by))
     targets::tell_of_wrong<Port>(ctx, replicated->with, kNoStore);
-  for (const NodeId other : others(ctx)) ctx.send(other, AskForAll{});
+  for (const NodeId other : others(ctx)) ctx.send(other, AskForAll{}, kSessionLane);
 }
 
 NodeSet Sessions::others(Ctx& ctx) const {
@@ -52,11 +54,11 @@ void Sessions::log_in(Ctx& ctx, NodeId visitor, const Visit& visit) {
   known.cookies.expires = 0;
   const auto& kept_by = ctx.config().kept_by;
   if (const auto* store = std::get_if<Store>(&kept_by))
-    return ctx.send(store->at, Keep{known.cookies.session, wait_for_store(ctx, *store, visitor, known)});
+    return ctx.send(store->at, Keep{known.cookies.session, wait_for_store(ctx, *store, visitor, known)}, kSessionLane);
   if (const auto* token = std::get_if<Token>(&kept_by))
     known.cookies.expires = ns(ctx.wall() + token->lifetime);
   else sessions_.insert(known.cookies.session);
-  for (const NodeId other : others(ctx)) ctx.send(other, Keep{known.cookies.session, 0});
+  for (const NodeId other : others(ctx)) ctx.send(other, Keep{known.cookies.session, 0}, kSessionLane);
   answer(ctx, visitor, known, Verdict::ok);
 }
 
@@ -64,14 +66,14 @@ void Sessions::log_in(Ctx& ctx, NodeId visitor, const Visit& visit) {
 void Sessions::log_out(Ctx& ctx, const Visit& visit) {
   sessions_.erase(visit.cookies.session);
   if (const auto* store = std::get_if<Store>(&ctx.config().kept_by))
-    ctx.send(store->at, Forget{visit.cookies.session});
-  for (const NodeId other : others(ctx)) ctx.send(other, Forget{visit.cookies.session});
+    ctx.send(store->at, Forget{visit.cookies.session}, kSessionLane);
+  for (const NodeId other : others(ctx)) ctx.send(other, Forget{visit.cookies.session}, kSessionLane);
 }
 
 void Sessions::serve(Ctx& ctx, NodeId visitor, const Visit& visit) {
   const auto& kept_by = ctx.config().kept_by;
   if (const auto* store = std::get_if<Store>(&kept_by))
-    return ctx.send(store->at, LookFor{visit.cookies.session, wait_for_store(ctx, *store, visitor, visit)});
+    return ctx.send(store->at, LookFor{visit.cookies.session, wait_for_store(ctx, *store, visitor, visit)}, kSessionLane);
   if (std::holds_alternative<Token>(kept_by))
     return answer(ctx, visitor, visit,
                   ns(ctx.wall()) < visit.cookies.expires ? Verdict::ok : Verdict::expired);
@@ -104,17 +106,17 @@ void Sessions::on_message(Ctx& ctx, NodeId, const Found& found) {
 
 void Sessions::on_message(Ctx& ctx, NodeId from, const Keep& keep) {
   sessions_.insert(keep.session);
-  if (keep.number != 0) ctx.send(from, Found{keep.number, true});
+  if (keep.number != 0) ctx.send(from, Found{keep.number, true}, kSessionLane);
 }
 
 void Sessions::on_message(Ctx&, NodeId, const Forget& forget) { sessions_.erase(forget.session); }
 
 void Sessions::on_message(Ctx& ctx, NodeId from, const LookFor& look) {
-  ctx.send(from, Found{look.number, sessions_.contains(look.session)});
+  ctx.send(from, Found{look.number, sessions_.contains(look.session)}, kSessionLane);
 }
 
 void Sessions::on_message(Ctx& ctx, NodeId from, const AskForAll&) {
-  if (!sessions_.empty()) ctx.send(from, All{{sessions_.begin(), sessions_.end()}});
+  if (!sessions_.empty()) ctx.send(from, All{{sessions_.begin(), sessions_.end()}}, kSessionLane);
 }
 
 void Sessions::on_message(Ctx&, NodeId, const All& all) {

@@ -49,6 +49,16 @@ void Visitors::on_timer(Ctx& ctx, Timer timer, About subject) {
   const auto given_up = pending_.extract(subject.value);
   ctx.missing(given_up.mapped().site, given_up.mapped().sent);
   end(ctx, given_up.mapped(), Outcome::info);
+  connections_.give_up(ctx, given_up.mapped().ticket);
+}
+
+void Visitors::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
+  const auto lost = connections_.ended(ctx, peer, lane, why);
+  if (!lost) return;
+  const auto asked = pending_.extract(lost->number);
+  CHECK(!asked.empty(), "a busy connection belongs to a pending visit");
+  ctx.disarm(Timer::patience, About{lost->number});
+  end(ctx, asked.mapped(), lost->result == serving::Result::refused ? Outcome::fail : Outcome::info);
 }
 
 void Visitors::ask(Ctx& ctx, std::uint32_t person, Wish wish) {
@@ -56,16 +66,18 @@ void Visitors::ask(Ctx& ctx, std::uint32_t person, Wish wish) {
   if (sites.empty()) return;
   const NodeId site =
       sites[sites.size() == 1 ? 0 : static_cast<std::size_t>(ctx.random().below(sites.size()))];
-  const OperationId operation = ctx.invoke(static_cast<std::size_t>(wish), site.value, 0);
-  pending_[++next_] = {operation, site, person, wish, ctx.now(), people_[person].is_robbed};
-  ctx.send(site, Visit{next_, wish, people_[person].cookies});
+  const bool is_stolen = people_[person].is_robbed && wish == Wish::page;
+  const OperationId operation = is_stolen ? kNoOperation : ctx.invoke(static_cast<std::size_t>(wish), site.value, 0);
+  const auto ticket = connections_.send<Port>(ctx, serving::Carrier::tcp, site,
+                                              Visit{++next_, wish, people_[person].cookies});
+  pending_[next_] = {operation, site, person, wish, ctx.now(), ticket};
   ctx.arm(Timer::patience, ctx.config().patience, About{next_});
 }
 
 void Visitors::on_message(Ctx& ctx, NodeId, const Visited& visited) {
-  const auto asked = pending_.extract(visited.number);
+  const auto asked = pending_.extract(connections_.answered(visited.number, ctx.now()));
   if (asked.empty()) return;
-  ctx.disarm(Timer::patience, About{visited.number});
+  ctx.disarm(Timer::patience, About{asked.key()});
   take(ctx, asked.mapped(), visited);
 }
 
@@ -74,10 +86,10 @@ void Visitors::take(Ctx& ctx, const Pending& asked, const Visited& visited) {
   if (visited.verdict == Verdict::failed) return end(ctx, asked, Outcome::info);
   if (visited.verdict == Verdict::refused) return end(ctx, asked, Outcome::fail);
   if (visited.verdict == Verdict::ok) {
-    ctx.measure(0, ctx.now() - asked.sent);
+    if (asked.operation != kNoOperation) ctx.measure(0, ctx.now() - asked.sent);
     // Who has logged out does not need the cookies any more; the thief does.
     if (asked.wish != Wish::log_out) person.cookies = visited.cookies;
-    if (asked.wish == Wish::page && asked.by_thief) {
+    if (asked.operation == kNoOperation) {
       ctx.add(1, 1);
       ++stolen_pages_;
     }
@@ -86,7 +98,7 @@ void Visitors::take(Ctx& ctx, const Pending& asked, const Visited& visited) {
   const bool was_robbed = person.is_robbed;
   person = {};
   // The thief does not know the password. The owner comes back another time.
-  if (was_robbed) return end(ctx, asked, Outcome::fail);
+  if (was_robbed || asked.operation == kNoOperation) return end(ctx, asked, Outcome::fail);
   if (visited.verdict == Verdict::unknown) {
     ctx.add(0, 1);
     ++lost_log_ins_;
@@ -99,8 +111,10 @@ void Visitors::take(Ctx& ctx, const Pending& asked, const Visited& visited) {
 }
 
 void Visitors::end(Ctx& ctx, const Pending& asked, Outcome outcome) {
-  ctx.history(asked.operation, outcome, static_cast<std::size_t>(asked.wish), asked.site.value, 0);
-  if (outcome != Outcome::ok) ctx.measure_failure(0);
+  if (asked.operation != kNoOperation) {
+    ctx.history(asked.operation, outcome, static_cast<std::size_t>(asked.wish), asked.site.value, 0);
+    if (outcome != Outcome::ok) ctx.measure_failure(0);
+  }
   if (asked.wish != Wish::log_out) think(ctx, asked.person);
 }
 

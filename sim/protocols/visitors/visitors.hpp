@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/node/protocol.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 #include "sim/protocols/services/visits.hpp"
 #include "sim/protocols/services/wrong_target.hpp"
 
@@ -110,6 +111,7 @@ struct Visitors {
   void on_timer(Context<Visitors>& ctx, Timer timer, About subject);
   void on_command(Context<Visitors>& ctx, const LogOut& command);
   void on_message(Context<Visitors>& ctx, NodeId from, const Visited& visited);
+  void on_ended(Context<Visitors>& ctx, NodeId peer, Lane lane, ConnectionEnd why);
 
   static void observe(Observed<Visitors>& o);
   static void badge(const Visitors& self, Badge& b);
@@ -122,12 +124,13 @@ struct Visitors {
     bool is_robbed = false;
   };
   struct Pending {
+    /// kNoOperation for a page of a thief, whose requests are not those of the site's users.
     OperationId operation;
     NodeId site;
     std::uint32_t person = 0;
     Wish wish = Wish::page;
     LocalTime sent{};
-    bool by_thief = false;
+    serving::RequestConnections::Ticket ticket = 0;
   };
   void think(Ctx& ctx, std::uint32_t person);
   void ask(Ctx& ctx, std::uint32_t person, Wish wish);
@@ -136,6 +139,7 @@ struct Visitors {
 
   std::vector<Person> people_;
   std::map<std::uint64_t, Pending> pending_;
+  serving::RequestConnections connections_;
   std::uint64_t next_ = 0;
   /// The last time that a log-in was lost.
   LocalTime lost_at_ = LocalTime::min();
