@@ -41,6 +41,9 @@ constexpr Text kLongStorm{
     "in the stage {}, the \"until\" of the storm exceeds the \"length\" of the scenario",
     "en la fase {}, el \"until\" de la tormenta supera el \"length\" del escenario"};
 
+constexpr Text kEarlyStorm{
+    "in the stage {}, the storm ends before the first command, so it tests nothing. Choose a later \"until\"",
+    "en la fase {}, la tormenta termina antes de la primera orden, así que no prueba nada. Elija un \"until\" posterior"};
 constexpr Text kOnlyRounds{
     "the stage {} expects progress, but its storm has only rounds, which judge only safety. Add \"series\" to its \"kinds\", or shorten its \"expect\"",
     "la fase {} espera progreso, pero su tormenta solo tiene rondas, que solo juzgan la seguridad. Añada \"series\" a su \"kinds\" o acorte su \"expect\""};
@@ -72,6 +75,12 @@ hunt::Quarry quarry_of(const Lab& lab, const Stage& stage, const Registry& regis
     throw BadInput("--program", unused);
   const Duration length = blueprint->scenario.length, until = stage.storm ? stage.storm->until : length;
   if (until > length) throw BadInput(printable(lab.file), say(kLongStorm, shown(stage.name)));
+  SimTime first_command = kForever;
+  for (const Step& step : blueprint->scenario.timeline)
+    if (effect_of(step.verb) == VerbEffect::gives_commands && step.moment.kind == Moment::Kind::at)
+      first_command = std::min(first_command, blueprint->steps[step.id.index()].at);
+  if (stage.storm && first_command != kForever && kStart + until <= first_command)
+    throw BadInput(printable(lab.file), say(kEarlyStorm, shown(stage.name)));
   return {.file = stage.file,
           .tree = stage.tree,
           .name = stage.name,

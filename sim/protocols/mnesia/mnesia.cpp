@@ -217,9 +217,11 @@ void Mnesia::load(Ctx& ctx) {
     return peer.second == Phase::waiting && ctx.name_of(self_) < ctx.name_of(peer.first);
   };
   if (masters_.empty() && all_run && std::ranges::all_of(peers_, comes_later)) return load_own(ctx, kAllWait);
-  if (phase_ == Phase::waiting) return;
-  if (!all_run) ctx.mark(Waits{}, {why_waiting(ctx), {started_}});
-  enter(ctx, Phase::waiting);
+  // The reason changes as other nodes come and go.
+  const UserText why = all_run ? UserText{} : why_waiting(ctx);
+  const bool is_new_reason = std::exchange(waits_for_, why.en) != why.en;
+  if (!all_run && (is_new_reason || phase_ != Phase::waiting)) ctx.mark(Waits{}, {why, {started_}});
+  if (phase_ != Phase::waiting) enter(ctx, Phase::waiting);
 }
 
 /// Names the absent nodes that this node has not seen go down, or else all absent nodes. Requires one.

@@ -3,6 +3,7 @@
 // running, and only a start adds to those.
 
 #include <map>
+#include <string>
 #include <vector>
 
 #include "sim/node/badge.hpp"
@@ -171,6 +172,8 @@ struct Mnesia {
   /// While it starts: with whom each peer ran when it last answered.
   std::map<NodeId, NodeSet> running_with_;
   bool told_of_unjoined_ = false;
+  /// The reason of its last mark `waits`.
+  std::string waits_for_;
   NodeSet split_from_;
   /// These are fixed at the start.
   NodeSet masters_;

@@ -162,7 +162,9 @@ void Patroni::race(Ctx& ctx) {
 }
 
 void Patroni::abstain(Ctx& ctx, const UserText& why, NodeId rival) {
-  if (!std::exchange(has_abstained_, true)) {
+  // Another rule may take over while the refusal lasts.
+  const bool is_new_reason = std::exchange(abstained_for_, why.en) != why.en;
+  if (!std::exchange(has_abstained_, true) || is_new_reason) {
     Because because{.says = why, .marks = {race_}};
     if (contains(set_union(strangers_to(kSync), strangers_to(kFailsafe)), ctx.self()))
       because.marks.insert(because.marks.begin(), new_name_);

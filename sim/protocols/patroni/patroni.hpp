@@ -3,6 +3,7 @@
 // and then leads, follows or races for the leader key.
 
 #include <optional>
+#include <string>
 
 #include "sim/node/badge.hpp"
 #include "sim/protocols/patroni/messages.hpp"
@@ -190,6 +191,8 @@ struct Patroni {
   bool has_yielded_ = false;
   std::optional<LocalTime> down_since_;
   bool has_store_ = true, has_key_ = false, is_in_failsafe_ = false, has_abstained_ = false;
+  /// The reason of its last refusal.
+  std::string abstained_for_;
   /// These serve `why`.
   MarkId lost_store_{}, race_{}, new_name_{};
 };

@@ -218,6 +218,8 @@ void Raft::note_ignored(Ctx& ctx, const VoteIgnored& ignored) {
   if (!is_first && gap <= kRoundsBetweenSeries * ctx.config().longest_election_timeout()) return;
   const MarkId before = ctx.last_mark();
   ctx.mark(ignored);
+  // This rule has taken over, so a later refusal is news again.
+  erase(refused_candidates_, ignored.candidate);
   ctx.follow(before);
 }
 

@@ -91,7 +91,8 @@ void Server::on_configured(Ctx& ctx) {
   idle_.clear();
   for (std::uint32_t w = workers; w-- > 0;)
     if (!workers_[w].busy) idle_.push_back(w);
-  tell_of_errors(ctx);
+  if (ctx.config().errors.value <= 0) set_to_err_in_ = kNoEvent;
+  else if (set_to_err_in_ == kNoEvent) set_to_err_in_ = ctx.cause();
   take_waiting(ctx);
   meter(ctx);
 }
@@ -259,8 +260,7 @@ void Server::finish(Ctx& ctx, std::uint32_t worker, serving::Result result) {
     ctx.measure(1, ctx.now() - done.began);
     ctx.measure(2, ctx.now() - done.job.arrived);
     ++(result == serving::Result::ok ? served_ : failed_);
-    if (!ctx.config().depends_on.empty() && !set_to_err_)
-      tell_of_dependency(ctx, result != serving::Result::ok);
+    tell_of_failures(ctx, done, result != serving::Result::ok);
     tell_of_retries(ctx);
   }
   answer(ctx, done.job, result);
@@ -304,7 +304,7 @@ void Server::refuse_ends(Ctx& ctx) {
 void Server::answer(Ctx& ctx, const Job& job, serving::Result result) const {
   const bool is_well = result == serving::Result::ok;
   // Without configured errors, only the dependency or its breaker makes a job fail.
-  const bool lacks_dependency = result == serving::Result::failed && !set_to_err_;
+  const bool lacks_dependency = result == serving::Result::failed && set_to_err_in_ == kNoEvent;
   if (job.is_check && job.from == kNobody) ctx.request(ProbeAnswer{job.number, is_well});
   else if (job.is_check)
     serving::reply(ctx, job.from, serving::Checked{job.number, is_well, lacks_dependency});

@@ -184,8 +184,7 @@ struct Server {
   void meter(Ctx& ctx) const;
 
   // What it tells of itself (telling.cpp).
-  void tell_of_errors(Ctx& ctx);
-  void tell_of_dependency(Ctx& ctx, bool failed);
+  void tell_of_failures(Ctx& ctx, const Worker& done, bool failed);
   /// A worker begins with this request; `slowed`: that takes longer than usual.
   void tell_of_wait(Ctx& ctx, const Job& job, bool slowed);
   void note_failed_trial(Ctx& ctx, const Worker& worker, bool was_answered);
@@ -219,8 +218,9 @@ struct Server {
   resilience::CircuitBreaker breaker_;
   /// Failed trial calls since the breaker opened.
   std::uint32_t failed_trials_ = 0;
-  bool set_to_err_ = false;
-  /// Requests that failed for want of a dependency.
+  /// The event that last gave `errors` a value above 0. kNoEvent while it is 0.
+  EventId set_to_err_in_ = kNoEvent;
+  /// Requests that failed.
   resilience::Lately failing_{16, 2};
   std::uint64_t failed_before_ = 0;
   /// How the last question to a dependency failed: whom it asked and when, if nothing came from there.

@@ -26,23 +26,18 @@ constexpr Text kUpkeep{
 
 }  // namespace
 
-void Server::tell_of_errors(Ctx& ctx) {
-  const bool errs = ctx.config().errors.value > 0;
-  if (errs == set_to_err_) return;
-  set_to_err_ = errs;
-  if (errs) ctx.mark(Failing{}, {.says = say(kSetToErr)});
-  else ctx.mark(Mended{failed_ - failed_before_});
-  failed_before_ = failed_;
-}
-
-void Server::tell_of_dependency(Ctx& ctx, bool failed) {
+void Server::tell_of_failures(Ctx& ctx, const Worker& done, bool failed) {
   const LatelyTurn turn = failing_.add(failed);
   if (turn == LatelyTurn::ends) ctx.mark(Mended{failed_ - failed_before_});
-  if (turn == LatelyTurn::begins && silent_ == kNobody)
-    ctx.mark(Failing{}, {.says = say(kDependencyFails), .causes = {dependency_failed_}});
-  if (turn == LatelyTurn::begins && silent_ != kNobody) {
-    ctx.missing(silent_, silent_since_);
-    ctx.mark(Failing{});
+  if (turn == LatelyTurn::begins) {
+    if (done.errs && set_to_err_in_ != kNoEvent) {
+      ctx.mark(Failing{}, {.says = say(kSetToErr), .causes = {set_to_err_in_}});
+    } else if (silent_ == kNobody) {
+      ctx.mark(Failing{}, {.says = say(kDependencyFails), .causes = {dependency_failed_}});
+    } else {
+      ctx.missing(silent_, silent_since_);
+      ctx.mark(Failing{});
+    }
   }
   if (!failing_.holds() && !failed) failed_before_ = failed_;
 }

@@ -72,6 +72,8 @@ struct MapIs {
   static constexpr std::string_view spanish = "un mapa|mapas";
   static constexpr std::string_view answers = "which-map";
   Shared<ShardMap> map;
+  /// Its sender has got no batch of this map from the receiver.
+  bool awaits_batch = false;
   std::size_t wire_bytes() const { return map->wire_bytes(); }
 };
 

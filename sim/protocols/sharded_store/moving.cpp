@@ -77,6 +77,9 @@ void ShardedStore::on_message(Ctx& ctx, NodeId from, const sharded_store::MapIs&
   adopt(ctx, told.map);
   // The keeper asks again: what this node had told it is lost.
   if (is_known && from == durable.map->keeper) tell_if_settled(ctx);
+  // A node that has lost its disk awaits keys that it has already got.
+  if (told.awaits_batch && told.map->epoch <= durable.map->epoch && !contains(durable.owed, from))
+    ctx.send(from, sharded_store::Batch{.map = told.map, .number = ++durable.batches, .is_last = true});
 }
 
 /// Until a key's old shard has said that nothing more comes, only keys that have come are known.

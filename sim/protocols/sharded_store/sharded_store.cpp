@@ -56,6 +56,8 @@ void ShardedStore::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::second:
       if (has_shard_) ctx.measure(2, static_cast<std::int64_t>(served_ - served_before_));
       served_before_ = served_;
+      for (const NodeId node : durable.awaited)
+        if (!received_from_.contains(node)) ctx.send(node, sharded_store::MapIs{durable.map, true});
   }
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/base/display.hpp"
 #include "sim/base/math.hpp"
 #include "sim/base/say.hpp"
 #include "sim/protocols/swim/swim.hpp"
@@ -25,6 +26,7 @@ std::uint32_t retransmit_limit(std::uint32_t lambda, std::size_t members) {
 }
 
 constexpr Text kSaidFarewell{"it announced that it leaves", "anunció que se va"};
+constexpr Text kUnrefuted{"the suspicion was not refuted in {}", "la sospecha no se refutó en {}"};
 
 /// False of a node that a forged message may name.
 bool is_peer(const Context<Swim>& ctx, NodeId node) {
@@ -40,9 +42,9 @@ NodeSet listed(const ProbeOrder& order) {
 
 /// Marks what the news causes at this node. News without an origin begins with this mark.
 template <class M>
-void mark_news(Context<Swim>& ctx, const M& mark, Update& news) {
+void mark_news(Context<Swim>& ctx, const M& mark, Update& news, const UserText& why = {}) {
   const bool is_farewell = news.is_farewell() && news.member != ctx.self();
-  ctx.mark(mark, {.says = is_farewell ? say(kSaidFarewell) : UserText{}, .marks = {news.origin}});
+  ctx.mark(mark, {.says = is_farewell ? say(kSaidFarewell) : why, .marks = {news.origin}});
   if (news.origin == MarkId{}) news.origin = ctx.last_mark();
 }
 
@@ -62,7 +64,10 @@ void Swim::apply(Ctx& ctx, Update news) {
   else if (before == State::faulty) order_.insert(ctx.random(), news.member);
   if (news.state == State::faulty) removed_.try_emplace(news.member, ctx.now());
   else removed_.erase(news.member);
-  suspicions_.erase(news.member);
+  // Each confirmation restarts the timer, so only the suspicion knows the whole wait.
+  UserText waited;
+  if (const auto ended = suspicions_.extract(news.member); ended && news.by == ctx.self())
+    waited = say(kUnrefuted, both(to_three_digits(ctx.now() - ended.mapped().began)));
   if (news.state == State::suspect) {
     if (before != State::suspect) mark_news(ctx, Suspected{news.member, news.by, news.incarnation}, news);
     else ctx.follow(news.origin);
@@ -72,7 +77,7 @@ void Swim::apply(Ctx& ctx, Update news) {
     if (before == State::suspect) ctx.follow({});
   } else {
     ctx.disarm(Timer::suspicion, news.member);
-    if (news.state == State::faulty) mark_news(ctx, Faulty{news.member, news.by, news.incarnation}, news);
+    if (news.state == State::faulty) mark_news(ctx, Faulty{news.member, news.by, news.incarnation}, news, waited);
     else if (before != State::alive) mark_news(ctx, Alive{news.member, news.incarnation}, news);
   }
   known_.set(news);

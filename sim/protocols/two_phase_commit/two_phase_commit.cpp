@@ -32,7 +32,7 @@ void TwoPhaseCommit::on_start(Ctx& ctx) {
   if (config.bug == Bug::forgets_decision && is_coordinator_) durable.outcome = Decision::none;
 
   if (is_in_doubt()) ctx.arm_every(Timer::ask, config.ask_every);
-  if (is_coordinator_ && durable.outcome == Decision::commit) announce(ctx);
+  if (is_coordinator_ && durable.outcome == Decision::commit && !durable.has_ended) announce(ctx);
   if (!is_coordinator_ && config.book_every > Duration{0}) ctx.arm_every(Timer::booking, config.book_every);
 }
 
@@ -84,7 +84,10 @@ void TwoPhaseCommit::announce(Ctx& ctx) {
   if (outcome() == Decision::commit && !rest.empty()) ctx.arm(Timer::announce, ctx.config().ask_every);
 }
 
-void TwoPhaseCommit::on_message(Ctx&, NodeId from, const Ack&) { insert(acknowledged_, from); }
+void TwoPhaseCommit::on_message(Ctx&, NodeId from, const Ack&) {
+  insert(acknowledged_, from);
+  if (acknowledged_ == participants_) durable.has_ended = true;
+}
 
 // A participant.
 

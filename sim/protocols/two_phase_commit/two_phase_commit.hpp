@@ -43,6 +43,8 @@ struct TwoPhaseCommit {
     LocalTime voted{};
     /// The coordinator stores only a commit.
     Decision outcome = Decision::none;
+    /// The coordinator's end record: all participants have acknowledged the commit.
+    bool has_ended = false;
   };
   Durable durable;
 
