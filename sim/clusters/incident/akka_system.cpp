@@ -46,7 +46,7 @@ double akka_slack(const config::Parameters& parameters) {
 }
 
 Json akka_layers(const ScenarioWriter& writer, const Incident& incident, const Model& model) {
-  Json layers{{"phi-accrual", {{"phase", "random"}}},
+  Json layers{{"phi-accrual", Json::object()},
               {"membership", {{"seed-nodes", writer.set({model.oldest})}}},
               {"split-brain", Json::object()}};
   if (model.has_singleton) layers.add("singleton", Json::object());

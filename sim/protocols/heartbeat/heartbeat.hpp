@@ -93,7 +93,7 @@ struct Heartbeat : FailureDetector {
     bool connection = false;
     SignOfLife alive_on = SignOfLife::beats;
     BrokenLane broken_lane = BrokenLane::waits;
-    PeriodPhase phase = PeriodPhase::lock_step;
+    PeriodPhase phase = PeriodPhase::random;
     SilenceClock clock = SilenceClock::monotonic;
     static void fields(Fields<Config>& f) {
       f("interval", &Config::interval, {"time between two heartbeats", "tiempo entre dos latidos"})

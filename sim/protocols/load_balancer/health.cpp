@@ -83,12 +83,13 @@ void LoadBalancer::on_message(Ctx& ctx, NodeId from, const serving::Check& check
 
 /// HAProxy spreads its first checks over one interval. After that, each target has its own rhythm.
 void LoadBalancer::start_checks(Ctx& ctx, const Checks& checks) {
-  if (ctx.config().like != Program::haproxy) {
-    ctx.arm_every(Timer::check, checks.interval);
+  const Duration first = first_period(ctx, checks.phase, checks.interval);
+  if (!ctx.config().is_haproxy()) {
+    ctx.arm_every(Timer::check, first, checks.interval, {});
     return check_all(ctx);
   }
   for (std::int64_t place = 0; place < std::ssize(targets_); ++place)
-    ctx.arm(Timer::next_check, checks.interval / std::ssize(targets_) * place,
+    ctx.arm(Timer::next_check, (first + checks.interval / std::ssize(targets_) * place) % checks.interval,
             targets_[static_cast<std::size_t>(place)].node);
 }
 

@@ -17,6 +17,7 @@
 #include "sim/protocols/resilience/lately.hpp"
 #include "sim/protocols/resilience/retry_budget.hpp"
 #include "sim/protocols/services/kubernetes.hpp"
+#include "sim/protocols/services/period_phase.hpp"
 #include "sim/protocols/services/pods.hpp"
 #include "sim/protocols/services/request_connections.hpp"
 #include "sim/protocols/services/retrying.hpp"
@@ -59,6 +60,7 @@ struct Checks {
   bool check_first = false;
   /// If set, a check is a request for this operation, and `kind` has no effect.
   Label operation{};
+  PeriodPhase phase = PeriodPhase::random;
   Duration time_limit() const { return timeout > Duration{0} ? timeout : interval; }
   static void fields(Fields<Checks>& f);
 };
@@ -101,6 +103,7 @@ struct LoadBalancer {
     /// 0: `timeout` also covers the opening of the connection.
     Duration connect_timeout{0};
     bool keep_alive = true;
+    bool is_haproxy() const { return like == Program::haproxy; }
     /// 0: no limit.
     Duration time_to_connect() const { return connect_timeout > Duration{0} ? connect_timeout : timeout; }
     static void fields(Fields<Config>& f);

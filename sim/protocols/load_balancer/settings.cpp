@@ -60,6 +60,7 @@ void Checks::fields(Fields<Checks>& f) {
     {"a new target gets no requests until it has passed a check; use it for servers that join later",
      "un destino nuevo no recibe peticiones hasta que supera una comprobación; sirve para servidores que entran más tarde"})
       .may_become("true");
+  f.word("phase", &Checks::phase, kPeriodPhases, kPeriodPhaseHelp);
 }
 
 std::vector<Mismatch> LoadBalancer::mismatches(const Config& config, const Surroundings& around) {

@@ -59,6 +59,7 @@ void Orchestrator::Config::fields(Fields<Config>& f) {
   f("recovery-period-block", &Config::recovery_period_block,
     {"minimum time between two failovers", "tiempo mínimo entre dos relevos"})
       .may_raise();
+  f.word("phase", &Config::phase, kPeriodPhases, kPeriodPhaseHelp);
 }
 
 std::vector<UserText> Orchestrator::advise_on_place(const Surroundings& around) {
@@ -95,7 +96,7 @@ std::vector<UserText> Orchestrator::advise(const Config& config, const Surroundi
 void Orchestrator::on_start(Ctx& ctx) {
   started_ = ctx.now();
   rhythm_ = ctx.config().ask_every;
-  ctx.arm_every(Timer::ask, ctx.config().ask_every);
+  ctx.arm_every(Timer::ask, first_period(ctx, ctx.config().phase, rhythm_), rhythm_, {});
   ask_all(ctx);
 }
 

@@ -11,6 +11,7 @@
 
 #include "sim/node/protocol.hpp"
 #include "sim/protocols/services/failover.hpp"
+#include "sim/protocols/services/period_phase.hpp"
 
 namespace netsplit {
 
@@ -74,6 +75,7 @@ struct Orchestrator {
     /// 0: any number.
     std::uint32_t most_behind = 0;
     Duration recovery_period_block{0};
+    PeriodPhase phase = PeriodPhase::random;
     static void fields(Fields<Config>& f);
   };
   static Reaction reaction(const Config& config) {

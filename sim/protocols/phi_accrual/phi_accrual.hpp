@@ -106,7 +106,7 @@ struct PhiAccrual : FailureDetector, LifeWatch {
     Duration unreachable_nodes_reaper_interval = std::chrono::seconds{1};
     PhiTail tail = PhiTail::logistic;
     Monitor monitor;
-    PeriodPhase phase = PeriodPhase::lock_step;
+    PeriodPhase phase = PeriodPhase::random;
     static void fields(Fields<Config>& f);
   };
 

@@ -58,6 +58,7 @@ void Pod::Config::fields(Fields<Config>& f) {
      "tiempo que espera el preStop antes de SIGTERM; forma parte del periodo de gracia"})
       .may_raise()
       .may_become("5s");
+  f.word("phase", &Config::phase, kPeriodPhases, kPeriodPhaseHelp);
 }
 
 void Pod::on_start(Ctx& ctx) {
@@ -119,7 +120,7 @@ void Pod::on_message(Ctx& ctx, NodeId from, const pods::AskUse&) {
 void Pod::on_timer(Ctx& ctx, Timer timer, About subject) {
   switch (timer) {
     case Timer::ready: return run(ctx);
-    case Timer::probe: return probe(ctx, static_cast<ProbeKind>(subject.value));
+    case Timer::probe: return probe(ctx, static_cast<ProbeKind>(subject.value % kProbeKinds.size()));
     case Timer::probe_timeout: return judge(ctx, static_cast<ProbeKind>(subject.value), false);
     case Timer::tell: count_time(ctx); return tell(ctx);
     case Timer::report: return report(ctx);
@@ -139,6 +140,8 @@ void Pod::create(Ctx& ctx) {
   is_deleted_ = false;
   restarts_ = deletion_cost_ = 0;
   back_off_ = Duration{0};
+  const bool has_phase = spec_.runs_already && ctx.config().phase == PeriodPhase::random;
+  earlier_life_ = has_phase ? draw_phase(ctx.random(), std::chrono::hours{1}) : Duration{0};
   // The first pods of a deployment must pass their probes. Others count as ready from the start.
   if (!spec_.runs_already || (spec_.id != 0 && settings(ctx, ProbeKind::readiness) != nullptr))
     become(ctx, State::starting);

@@ -111,6 +111,7 @@ struct Pod : Container, k8s::OwnPod {
     ProbeSettings startup_probe;
     Law image_pull = Constant{Duration{0}};
     Duration pre_stop{0};
+    PeriodPhase phase = PeriodPhase::random;
     static void fields(Fields<Config>& f);
   };
   struct Durable {
@@ -197,6 +198,8 @@ struct Pod : Container, k8s::OwnPod {
 
   // Its probes: probes.cpp.
   static About key(ProbeKind kind) { return About{static_cast<std::uint64_t>(kind)}; }
+  /// The timer of a probe outside its rhythm.
+  static About extra_key(ProbeKind kind) { return About{key(kind).value + kProbeKinds.size()}; }
   /// Null if there is no such probe.
   static const HttpGetProbe* settings(Ctx& ctx, ProbeKind kind);
   /// Arms the startup probe if there is one, and otherwise the other two.
@@ -215,6 +218,8 @@ struct Pod : Container, k8s::OwnPod {
   bool is_deleted_ = false, is_process_ready_ = true, leaves_ = false;
   std::uint32_t restarts_ = 0, deletion_cost_ = 0;
   LocalTime created_{}, container_started_{};
+  /// How long a pod of time 0 has run before. It gives the phase of its probes.
+  Duration earlier_life_{0};
   /// The mark of the failed probe that is stopping the container, if one is.
   std::optional<MarkId> failed_probe_;
   /// The wait before the next restart.

@@ -75,16 +75,22 @@ void Pod::arm_probe(Ctx& ctx, ProbeKind kind) const {
   if (probe == nullptr) return;
   // The pods of time 0 have been running for some time.
   const bool ticks_now = kind == ProbeKind::readiness || stage_ == Stage::none;
-  const LocalTime origin = ticks_now ? ctx.now() : created_;
+  const LocalTime origin = ticks_now ? ctx.now() : created_ - earlier_life_;
   const Duration skipped = std::max(ctx.now(), container_started_ + probe->initial_delay) - origin;
   const std::int64_t tick = (skipped + probe->period - Duration{ticks_now ? 1 : 0}) / probe->period;
-  ctx.arm_every(Timer::probe, origin + tick * probe->period - ctx.now() + Duration{1}, probe->period,
-                key(kind));
+  Duration first = origin + tick * probe->period - ctx.now() + Duration{1};
+  if (ticks_now && restarts_ == 0 && earlier_life_ > Duration{0}) {
+    // The first probe does not wait for the phase, because the pod is not ready without it.
+    ctx.arm(Timer::probe, first, extra_key(kind));
+    first += probe->period - earlier_life_ % probe->period;
+  }
+  ctx.arm_every(Timer::probe, first, probe->period, key(kind));
 }
 
 void Pod::disarm_probe(Ctx& ctx, ProbeKind kind) {
   probes_[static_cast<std::size_t>(kind)].asked = 0;
   ctx.disarm(Timer::probe, key(kind));
+  ctx.disarm(Timer::probe, extra_key(kind));
   ctx.disarm(Timer::probe_timeout, key(kind));
 }
 

@@ -113,7 +113,7 @@ void Swim::arm_timers(Ctx& ctx) {
   if (reconnect_ == config.reconnect) return;
   reconnect_ = config.reconnect;
   if (reconnect_ == Duration{0}) ctx.disarm(Timer::reconnect);
-  else ctx.arm_every(Timer::reconnect, reconnect_);
+  else ctx.arm_every(Timer::reconnect, first_period(ctx, config.phase, reconnect_), reconnect_, {});
 }
 
 void Swim::end_round(Ctx& ctx) {

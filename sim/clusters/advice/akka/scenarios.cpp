@@ -14,7 +14,7 @@ namespace netsplit::advice {
 namespace {
 
 Json member_stack(const Json& membership) {
-  return Json::array({Json{{"phi-accrual", {{"phase", "random"}}}}, Json{{"membership", membership}},
+  return Json::array({Json{{"phi-accrual", Json::object()}}, Json{{"membership", membership}},
                       Json{{"split-brain", {{"strategy", "$strategy"}, {"stable-after", "$stable-after"}}}},
                       "singleton"});
 }
