@@ -179,6 +179,7 @@ void Calls::apply(const Parts& parts, const std::vector<Effect>& effects, NodeId
       case Effect::Kind::stop_above: apply_stop(parts, node, layer); break;
       case Effect::Kind::start_above:
         if (e.a != 0) run.nodes.set_disk_lost(node, true);
+        if (e.b != 0) parts.transport.rename(run, node, kNoFault);
         start_above(run, node, layer);
         break;
       case Effect::Kind::delay_exit:

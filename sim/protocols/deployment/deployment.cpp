@@ -147,7 +147,8 @@ void Controller::delete_pod(Ctx& ctx, PodRecord& pod) {
   if (pod.node != kNobody) assign(ctx, pod.node, {});
 }
 
-/// The first pods take the first nodes, and those of a StatefulSet their own. Others take a random free one.
+/// The first pods take the first nodes, and those of a StatefulSet their own. Others take a random free one,
+/// if possible one that has had no pod.
 void Controller::schedule(Ctx& ctx) {
   NodeSet free;
   for (const auto& [node, place] : places_)
@@ -168,7 +169,7 @@ void Controller::schedule(Ctx& ctx) {
       std::erase_if(fitting, [&](NodeId node) {
         return durable.replicas >= all.size() || node < all[durable.replicas];
       });
-    else if (ctx.config().new_addresses && !std::ranges::all_of(fitting, was_used))
+    else if (!std::ranges::all_of(fitting, was_used))
       std::erase_if(fitting, was_used);
     has_pending = has_pending || fitting.empty();
     if (fitting.empty()) continue;

@@ -79,9 +79,6 @@ void ControllerSettings::fields(Fields<ControllerSettings>& f) {
     {"time until balancers learn that a pod is ready or gone",
      "tiempo hasta que los balanceadores saben que un pod está listo o ya no está"})
       .assumed();
-  f("new-addresses", &ControllerSettings::new_addresses,
-    {"a new pod prefers a node that has had no pod, so its address is new",
-     "un pod nuevo prefiere un nodo que no haya tenido ninguno, así que su dirección es nueva"});
   static constexpr std::string_view kReleases[] = {"1.34", "1.33"};
   f.word("like", &ControllerSettings::like, kReleases,
          {"the release of Kubernetes whose rules apply; 1.33 also stands for earlier ones",

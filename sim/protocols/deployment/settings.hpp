@@ -51,7 +51,6 @@ struct ControllerSettings {
   Duration toleration = std::chrono::seconds{300};
   /// An assumption: minSyncPeriod of kube-proxy.
   Duration endpoints_lag = std::chrono::seconds{1};
-  bool new_addresses = false;
   Rules like = Rules::since_1_34;
   static void fields(Fields<ControllerSettings>& f);
 };

@@ -30,6 +30,10 @@ constexpr Text kPodProbesFail{"{} answers no probes, so every probe fails",
                               "{} no responde a las sondas, así que todas fallan"};
 constexpr Text kPodProbesFailFix{"use server or service in the pod, or remove the probes",
                                  "use server o service en el pod o quite las sondas"};
+constexpr Text kPodThreshold{
+    "Kubernetes demands a success-threshold of 1 for liveness and startup probes",
+    "Kubernetes exige que success-threshold sea 1 en las sondas de liveness y de startup"};
+constexpr Text kPodThresholdFix{"remove that key", "quite esa clave"};
 constexpr Text kPodHasNoMetric{"{} does not report its load, so the autoscaler never adds a pod",
                                "{} no informa de su carga, así que el autoscaler nunca añade un pod"};
 constexpr Text kPodHasNoMetricFix{
@@ -150,6 +154,9 @@ std::vector<Mismatch> Pod::mismatches(const Config& config, const Surroundings& 
   if (top == name) return {{say(kPodIsEmpty), say(kPodIsEmptyFix)}};
   if (const std::string& bottom = deployment.layers(around.first).front().protocol->name; bottom != name)
     found.push_back({say(kPodNotLowest, bottom), say(kPodNotLowestFix)});
+  for (const ProbeSettings* const settings : {&config.liveness_probe, &config.startup_probe})
+    if (const auto* probe = std::get_if<HttpGetProbe>(settings); probe != nullptr && probe->success_threshold != 1)
+      found.push_back({say(kPodThreshold), say(kPodThresholdFix)});
   for (Mismatch& one : contradicting_times(config)) found.push_back(std::move(one));
   if (deployment.uses(around.first, Container::name)) return found;
   const bool has_probes = std::holds_alternative<HttpGetProbe>(config.liveness_probe) ||

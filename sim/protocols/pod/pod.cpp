@@ -125,7 +125,7 @@ void Pod::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::tell: count_time(ctx); return tell(ctx);
     case Timer::report: return report(ctx);
     case Timer::start: return start_container(ctx);
-    case Timer::sigterm: return ctx.terminate_above();
+    case Timer::sigterm: return has_process_ ? ctx.terminate_above() : on_process_ended(ctx);
     case Timer::kill:
       if (work_.requests == 0) ctx.mark(PodKilled{});
       else ctx.mark(PodKilled{work_.requests}, {say(kRequestsCut, work_.requests)});
@@ -166,10 +166,14 @@ void Pod::start_container(Ctx& ctx) {
 void Pod::run(Ctx& ctx) {
   used_ = available_ = Duration{0};
   work_counted_ = ctx.now();
-  stage_ = Stage::running;
-  is_process_ready_ = true;
-  if (std::exchange(durable.disk_of, spec_.id) == spec_.id || spec_.keeps_disk) ctx.start_above();
-  else ctx.start_above_with_empty_disk();
+  // A start-up may end during the preStop hook.
+  if (stage_ != Stage::stopping) stage_ = Stage::running;
+  is_process_ready_ = has_process_ = true;
+  const auto former_pod = std::exchange(durable.disk_of, spec_.id);
+  if (former_pod == spec_.id || spec_.keeps_disk) ctx.start_above();
+  else if (former_pod == 0) ctx.start_above_with_empty_disk();
+  else ctx.start_above_with_new_name();
+  if (state_ == State::ending) return;
   if (state_ == State::off || (settings(ctx, ProbeKind::readiness) == nullptr && !awaits_startup_probe_))
     become_ready(ctx);
 }
@@ -181,9 +185,14 @@ void Pod::become_ready(Ctx& ctx, const Text* why) {
   become(ctx, State::ready);
 }
 
+/// The kubelet runs the preStop hook also while the process starts.
+bool Pod::ends_slowly(const Ctx& ctx) const {
+  return stage_ >= Stage::running || (stage_ == Stage::starting_up && ctx.config().pre_stop > Duration{0});
+}
+
 void Pod::remove(Ctx& ctx, Duration least_wait) {
   is_deleted_ = true;
-  if (stage_ >= Stage::running && state_ != State::ending) {
+  if (ends_slowly(ctx) && state_ != State::ending) {
     disarm_probes(ctx);
     become(ctx, State::ending);
   }
@@ -192,7 +201,7 @@ void Pod::remove(Ctx& ctx, Duration least_wait) {
 
 void Pod::stop_container(Ctx& ctx, Duration least_wait) {
   if (stage_ == Stage::stopping) return;
-  if (stage_ != Stage::running) return on_process_ended(ctx);
+  if (!ends_slowly(ctx)) return on_process_ended(ctx);
   stage_ = Stage::stopping;
   // A container that is restarted stays ready until it ends or fails its readiness probe.
   disarm_probe(ctx, ProbeKind::liveness);
@@ -207,7 +216,7 @@ void Pod::stop_container(Ctx& ctx, Duration least_wait) {
 void Pod::on_process_ended(Ctx& ctx) {
   for (const Timer timer : {Timer::start, Timer::ready, Timer::sigterm, Timer::kill}) ctx.disarm(timer);
   disarm_probes(ctx);
-  is_measured_ = false;
+  is_measured_ = has_process_ = false;
   work_ = {};
   if (!is_deleted_) return restart_container(ctx);
   stage_ = Stage::none;

@@ -183,6 +183,8 @@ struct Pod : Container, k8s::OwnPod {
   void run(Ctx& ctx);
   /// Without `why`, the reason is the end of the start-up.
   void become_ready(Ctx& ctx, const Text* why = nullptr);
+  /// Whether the container has a hook to run or a process to stop.
+  bool ends_slowly(const Ctx& ctx) const;
   /// Ends the container and then the pod. `least_wait` delays SIGTERM.
   void remove(Ctx& ctx, Duration least_wait = {});
   /// The preStop hook, SIGTERM, and SIGKILL after the grace period.
@@ -216,6 +218,8 @@ struct Pod : Container, k8s::OwnPod {
   k8s::PodSpec spec_;
   Stage stage_ = Stage::none;
   bool is_deleted_ = false, is_process_ready_ = true, leaves_ = false;
+  /// The start-up of the container is over, and the layers above have begun.
+  bool has_process_ = false;
   std::uint32_t restarts_ = 0, deletion_cost_ = 0;
   LocalTime created_{}, container_started_{};
   /// How long a pod of time 0 has run before. It gives the phase of its probes.

@@ -103,7 +103,7 @@ void Pod::probe(Ctx& ctx, ProbeKind kind) {
   Probing& probing = probes_[static_cast<std::size_t>(kind)];
   const HttpGetProbe* probe = settings(ctx, kind);
   if (probe == nullptr || probing.asked != 0) return;
-  if (stage_ < Stage::running) return judge(ctx, kind, false);
+  if (!has_process_) return judge(ctx, kind, false);
   probing.asked = ++next_probe_;
   ctx.arm(Timer::probe_timeout, probe->timeout, key(kind));
   ctx.indicate(Probe{probing.asked, serving::operation_code(probe->operation)});

@@ -76,9 +76,6 @@ void RegisterClient::Config::fields(Fields<Config>& f) {
   f("calm-interval", &Config::calm_interval,
     {"the wait after a success, if no other operation is open; 0s: rate always applies",
      "la espera tras un éxito, si no queda otra operación abierta; 0s: siempre se aplica rate"});
-  f("skips-stale-hints", &Config::skips_stale_hints,
-    {"it leaves a server whose hint has led to no answer; otherwise it keeps asking that server",
-     "abandona un servidor cuya indicación no ha dado respuesta; si no, sigue preguntándole"});
 }
 
 Peers RegisterClient::servers_of(Ctx& ctx) {
@@ -227,8 +224,7 @@ void RegisterClient::retry(Ctx& ctx, OperationId id) {
   Pending& operation = *pending_.find(id);
   const std::size_t servers = servers_of(ctx).size();
   const std::size_t next = servers == 0 ? 0 : (operation.server + 1) % servers;
-  const bool has_stale_hint = ctx.config().skips_stale_hints && operation.redirected &&
-                              server_ == operation.hinter && (!served_ || *served_ < operation.sent);
+  const bool has_stale_hint = operation.redirected && server_ == operation.hinter && (!served_ || *served_ < operation.sent);
   if (server_ == operation.server) server_ = next;
   else if (has_stale_hint && servers > 0) server_ = (server_ + 1) % servers;
   if (operation.retries == ctx.config().retries) {

@@ -89,7 +89,6 @@ struct RegisterClient {
     bool probe = false;
     /// 0: the rate always applies.
     Duration calm_interval{0};
-    bool skips_stale_hints = false;
     static void fields(Fields<Config>& f);
   };
 

@@ -58,7 +58,7 @@ clusters::FormingCluster in_pods(const CatalogueEntry& entry, const Cluster& clu
   const Json update = cluster.restarts.keeps_addresses
                           ? Json{{"stateful-set", {{"pod-management-policy", "parallel"}}}}
                           : Json{{"rolling-update", {{"max-surge", cluster.surge}, {"max-unavailable", 0}}}};
-  Json deployment{{"replicas", cluster.size()}, {"strategy", update}, {"new-addresses", true}};
+  Json deployment{{"replicas", cluster.size()}, {"strategy", update}};
   if (cluster.min_ready > Duration{0}) deployment.add("min-ready", config::time_value(cluster.min_ready));
   parts.nodes.add("lease",
                   {{"names", "lease1"}, {"stack", Json::array({"lease", Json{{"deployment", deployment}}})}});

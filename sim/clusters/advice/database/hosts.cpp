@@ -273,7 +273,6 @@ HealthyCluster Database::healthy(const CatalogueEntry& entry, const Cluster& clu
       {{"stack", one_layer("register-client", {{"probe", true},
                                                {"first", server_on(kPrimaryHost, cluster)},
                                                {"rate", "8/s"},
-                                               {"skips-stale-hints", is_redis},
                                                {"calm-interval", config::time_value(kProbeCalmInterval)},
                                                {"write-share", 1},
                                                {"retries", 0}})}});
