@@ -168,6 +168,8 @@ struct FieldInfo {
   bool is_assumed = false;
   /// See FieldRefinement::selects_defaults().
   std::span<const ProgramDefault> program_defaults;
+  /// See FieldRefinement::with_version().
+  bool takes_version = false;
 
   /// Its `compared_values`, or else its words, its choices, or "true" and "false". May be empty.
   std::vector<std::string> values_to_compare() const;
@@ -258,6 +260,9 @@ class FieldRefinement {
   FieldRefinement& selects_defaults(std::span<const ProgramDefault> defaults) {
     return info_->program_defaults = defaults, *this;
   }
+  /// A file may add any version to these words, as in "nginx-1.22". A declared word with a version stands for
+  /// that release and all earlier ones, and inherits the defaults of the bare name. Declare the oldest first.
+  FieldRefinement& with_version() { return info_->takes_version = true, *this; }
   FieldRefinement& on_means(Duration time) { return info_->if_on = time, *this; }
   FieldRefinement& off_means(Duration time) { return info_->if_off = time, *this; }
   /// A time in place of the choice is the first field of this alternative.

@@ -2,11 +2,15 @@
 // Gives a layer the defaults of the real program that its parameter `like` selects.
 
 #include <cstddef>
+#include <optional>
 #include <string>
 
 #include "sim/scenario/reading.hpp"
 
 namespace netsplit {
+
+/// The position of the field's word that covers the written program and version. Nothing if there is none.
+std::optional<std::size_t> word_of_release(const FieldInfo& field, const Json& written);
 
 /// Adds the program's default for each parameter that the entry omits, also inside a chosen alternative.
 /// Changes nothing if the entry selects no program.

@@ -6,6 +6,7 @@
 #include "sim/base/suggest.hpp"
 #include "sim/base/text.hpp"
 #include "sim/scenario/field_units.hpp"
+#include "sim/scenario/program_defaults.hpp"
 #include "sim/scenario/sentences.hpp"
 
 #include <fmt/format.h>
@@ -281,6 +282,8 @@ std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo&
       return FieldValue{std::move(*law)};
     }
     case FieldType::word: {
+      if (const auto release = field.takes_version ? word_of_release(field, *spot) : std::nullopt)
+        return FieldValue{*release};
       const std::vector<std::string_view> words(field.words.begin(), field.words.end());
       const auto word = read_word(spot, words);
       if (!word) return {};

@@ -15,7 +15,7 @@ constexpr WebPart kWebParts[] = {
      "targets"},
     {"balancer",
      {"Add a balancer", "Añadir un balanceador"},
-     R"({"stack": ["load-balancer"]})",
+     R"({"stack": [{"load-balancer": {"like": "nginx"}}]})",
      "load-balancer",
      "targets"},
     {"web",

@@ -79,10 +79,11 @@ void ControllerSettings::fields(Fields<ControllerSettings>& f) {
     {"time until balancers learn that a pod is ready or gone",
      "tiempo hasta que los balanceadores saben que un pod está listo o ya no está"})
       .assumed();
-  static constexpr std::string_view kReleases[] = {"1.34", "1.33"};
+  static constexpr std::string_view kReleases[] = {"kubernetes", "kubernetes-1.33"};
   f.word("like", &ControllerSettings::like, kReleases,
-         {"the release of Kubernetes whose rules apply; 1.33 also stands for earlier ones",
-          "la versión de Kubernetes cuyas reglas se aplican; 1.33 vale también para las anteriores"});
+         {"the release of Kubernetes whose rules apply; any version, as in 1.37; without one: the newest",
+          "la versión de Kubernetes cuyas reglas se aplican; admite cualquiera, como 1.37; sin ella, la más reciente"})
+      .with_version();
 }
 
 void Rollout::fields(Fields<Rollout>& f) {

@@ -32,7 +32,7 @@ constexpr Text kOperationFails{
 /// configuration manual, `timeout check`.
 std::optional<Duration> check_connect_limit(const LoadBalancer::Config& config) {
   const auto* checks = std::get_if<Checks>(&config.health);
-  if (config.like != Program::haproxy || checks == nullptr || checks->timeout == Duration{0}) return {};
+  if (!config.is_haproxy() || checks == nullptr || checks->timeout == Duration{0}) return {};
   const Duration limit = config.time_to_connect();
   return limit > Duration{0} ? std::min(limit, checks->interval) : checks->interval;
 }
@@ -158,7 +158,7 @@ void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& 
   if (checks == nullptr) return;
   Health& health = health_[place];
   health.asked = 0;
-  if (ctx.config().like == Program::haproxy)
+  if (ctx.config().is_haproxy())
     ctx.arm(Timer::next_check, checks->interval, targets_[place].node);
   if (std::exchange(health.is_new, false)) {
     health.up = well;
@@ -234,7 +234,7 @@ void LoadBalancer::set_ready(Ctx& ctx, NodeId pod, bool is_ready) {
   if (is_ready) {
     health_[place] = Health{.heard = ctx.now()};
     ctx.disarm(Timer::check_timeout, pod);
-    if (ctx.config().like == Program::haproxy) ctx.arm(Timer::next_check, Duration{0}, pod);
+    if (ctx.config().is_haproxy()) ctx.arm(Timer::next_check, Duration{0}, pod);
   }
   count_up(ctx);
 }

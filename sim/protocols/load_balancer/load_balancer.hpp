@@ -27,7 +27,7 @@
 namespace netsplit::balancing {
 
 /// The real program whose defaults and fixed rules apply.
-enum class Program : std::uint8_t { none, haproxy, nginx };
+enum class Program : std::uint8_t { none, haproxy, nginx, haproxy_until_3_2, nginx_until_1_29_6 };
 
 enum class CheckKind : std::uint8_t {
   shallow,  ///< the process answers
@@ -103,7 +103,8 @@ struct LoadBalancer {
     /// 0: `timeout` also covers the opening of the connection.
     Duration connect_timeout{0};
     bool keep_alive = true;
-    bool is_haproxy() const { return like == Program::haproxy; }
+    bool is_haproxy() const { return like == Program::haproxy || like == Program::haproxy_until_3_2; }
+    bool is_nginx() const { return like == Program::nginx || like == Program::nginx_until_1_29_6; }
     /// 0: no limit.
     Duration time_to_connect() const { return connect_timeout > Duration{0} ? connect_timeout : timeout; }
     static void fields(Fields<Config>& f);
@@ -193,7 +194,7 @@ struct LoadBalancer {
     serving::RequestConnections::Ticket ticket = 0;
     /// The attempt has a new connection that is not open yet.
     bool is_connecting = false;
-    /// With Program::nginx: the targets that it has failed at.
+    /// With nginx: the targets that it has failed at.
     NodeSet tried{};
   };
   /// How an attempt ended.

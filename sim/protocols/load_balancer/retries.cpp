@@ -30,7 +30,7 @@ bool LoadBalancer::retry(Ctx& ctx, Forwarded request, Ending ending) {
   }
   const std::size_t place = place_of(request.target);
   const bool stays = !config.redispatch && place < targets_.size();
-  if (config.like == Program::nginx && !stays) insert(request.tried, request.target);
+  if (config.is_nginx() && !stays) insert(request.tried, request.target);
   if (!stays && (request.tried.empty() ? in_.empty() : untried(request).empty())) return false;
   const auto* budget = std::get_if<resilience::BudgetSettings>(&config.retry_budget);
   if (budget != nullptr && !budget_.spend(ctx, *budget)) return false;
@@ -38,7 +38,7 @@ bool LoadBalancer::retry(Ctx& ctx, Forwarded request, Ending ending) {
   ++request.retries;
 
   const bool is_refused = ending.failure == FailureKind::connect && ending.result == serving::Result::refused;
-  const bool has_no_other = config.like == Program::haproxy && in_.size() == 1;
+  const bool has_no_other = config.is_haproxy() && in_.size() == 1;
   if (is_refused && (stays || has_no_other)) {
     waiting_.emplace(++next_, std::move(request));
     ctx.arm(Timer::retry, turn_around(config), About{next_});

@@ -7,12 +7,15 @@
 namespace netsplit::balancing {
 namespace {
 constexpr std::string_view kCheckKinds[] = {"shallow", "deep", "connect"};
-constexpr std::string_view kBalancerPrograms[] = {"none", "haproxy", "nginx"};
+constexpr std::string_view kBalancerPrograms[] = {"none", "haproxy", "nginx", "haproxy-3.2", "nginx-1.29.6"};
 constexpr std::string_view kRetriedFailures[] = {"connect-failure", "no-answer", "any-failure"};
 
 /// Sources: the configuration manual of HAProxy 2.6, and those of nginx 1.22's modules for proxies and
-/// upstreams. nginx has no limit on tries, but it tries each server once.
+/// upstreams. nginx has no limit on tries, but it tries each server once. HAProxy 3.3 made
+/// `balance random` the default, and nginx 1.29.7 `keepalive`.
 constexpr ProgramDefault kBalancerDefaults[] = {
+    {"haproxy", "policy", "power-of-d"},
+    {"haproxy-3.2", "policy", "round-robin"},
     {"haproxy", "timeout", "0s"},
     {"haproxy", "retries", "3"},
     {"haproxy", "retry-on", "connect-failure"},
@@ -24,7 +27,7 @@ constexpr ProgramDefault kBalancerDefaults[] = {
     {"nginx", "connect-timeout", "60s"},
     {"nginx", "retries", "1000"},
     {"nginx", "retry-on", "no-answer"},
-    {"nginx", "keep-alive", "false"},
+    {"nginx-1.29.6", "keep-alive", "false"},
     {"nginx", "outlier-detection", "passive"},
 };
 }  // namespace
@@ -137,8 +140,9 @@ void LoadBalancer::Config::fields(Fields<Config>& f) {
       .may_become("consecutive-5xx");
   f.word("transport", &Config::transport, serving::kCarriers, serving::kCarrierHelp);
   f.word("like", &Config::like, kBalancerPrograms,
-         {"the real program whose rules and defaults apply",
-          "el programa real cuyas reglas y valores por defecto se aplican"})
+         {"the real program whose rules and defaults apply; add any version, as in nginx-1.22; without one: the newest",
+          "el programa real cuyas reglas y valores por defecto se aplican; admite cualquier versión, como nginx-1.22; sin ella, la más reciente"})
+      .with_version()
       .selects_defaults(kBalancerDefaults);
   f.word(
        "retry-on", &Config::retry_on, kRetriedFailures,

@@ -93,7 +93,7 @@ bool Swim::is_newer(const Ctx& ctx, const Update& news, const Update& known) con
 }
 
 std::size_t Swim::known_members(const Ctx& ctx) const {
-  if (ctx.config().like != Program::memberlist) return order_.size() + 1;
+  if (ctx.config().like == Program::none) return order_.size() + 1;
   const LocalTime earliest = ctx.now() - ctx.config().gossip_to_the_dead_time;
   const auto is_remembered = [&](const auto& removed) { return removed.second >= earliest; };
   return order_.size() + 1 + static_cast<std::size_t>(std::ranges::count_if(removed_, is_remembered));
@@ -129,7 +129,7 @@ void Swim::report(Ctx& ctx, NodeId member) {
 
 std::vector<Update> Swim::news_for(Ctx& ctx, NodeId to) {
   const std::size_t most = ctx.config().updates_per_message;
-  if (ctx.config().like == Program::memberlist) {
+  if (ctx.config().like != Program::none) {
     // Counting the members takes O(removed), and most messages carry no news.
     if (buffer_.size() == 0) return {};
     return buffer_.take(most, retransmit_limit(ctx.config().lambda, known_members(ctx)));

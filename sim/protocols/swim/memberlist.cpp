@@ -39,7 +39,7 @@ std::vector<NodeId> Swim::some_alive(Ctx& ctx, std::size_t count, NodeId but) co
 
 bool Swim::is_forgotten(const Ctx& ctx, NodeId member) const {
   const auto removed = removed_.find(member);
-  return ctx.config().like == Program::memberlist && removed != removed_.end() &&
+  return ctx.config().like != Program::none && removed != removed_.end() &&
          ctx.now() - removed->second > ctx.config().gossip_to_the_dead_time;
 }
 

@@ -1,4 +1,6 @@
-// The parameters of `swim`, and their defaults in memberlist.
+// The parameters of `swim`, and their defaults in memberlist and Serf.
+
+#include <array>
 
 #include "sim/protocols/swim/swim.hpp"
 
@@ -8,11 +10,10 @@ namespace {
 constexpr std::string_view kSelections[] = {"random", "round-robin"};
 constexpr std::string_view kReports[] = {"faulty", "suspect"};
 constexpr std::string_view kSendErrors[] = {"counts", "ignored"};
-constexpr std::string_view kSwimPrograms[] = {"none", "memberlist"};
+constexpr std::string_view kSwimPrograms[] = {"none", "memberlist", "serf"};
 
-/// Sources: DefaultLANConfig of memberlist 0.2.2, and DefaultConfig of Serf 0.9.4. A packet of 1400 bytes has
-/// room for about 20 updates.
-constexpr ProgramDefault kMemberlistDefaults[] = {
+/// Source: DefaultLANConfig of memberlist 0.2.2 to 0.7.0. A packet of 1400 bytes has room for about 20 updates.
+constexpr ProgramDefault kLibraryDefaults[] = {
     {"memberlist", "timeout", "500ms"},
     {"memberlist", "suspicion-timeout", "0s"},
     {"memberlist", "suspicion-max-timeout-mult", "6"},
@@ -22,9 +23,19 @@ constexpr ProgramDefault kMemberlistDefaults[] = {
     {"memberlist", "gossip-interval", "200ms"},
     {"memberlist", "push-pull-interval", "30s"},
     {"memberlist", "tcp-pings", "true"},
-    {"memberlist", "reconnect", "30s"},
-    {"memberlist", "announces-leave", "true"},
 };
+
+/// Serf has the library's defaults, and reconnects. Source: DefaultConfig of Serf 0.9.4 to 0.11.0.
+constexpr auto kMemberlistDefaults = [] {
+  constexpr std::size_t kCount = std::size(kLibraryDefaults);
+  std::array<ProgramDefault, 2 * kCount + 1> all{};
+  for (std::size_t i = 0; i < kCount; ++i) {
+    all[i] = all[kCount + i] = kLibraryDefaults[i];
+    all[kCount + i].program = "serf";
+  }
+  all.back() = {"serf", "reconnect", "30s"};
+  return all;
+}();
 
 }  // namespace
 
@@ -86,8 +97,9 @@ void Swim::Config::fields(Fields<Config>& f) {
           "un ping que no puede enviarse porque todos los enlaces de salida están cortados: cuenta contra "
           "su destino, o se ignora"});
   f.word("like", &Config::like, kSwimPrograms,
-         {"the real program whose rules and defaults apply",
-          "el programa real cuyas reglas y valores por defecto se aplican"})
+         {"the real program whose rules and defaults apply; add any version, as in serf-0.9.4; without one: the newest",
+          "el programa real cuyas reglas y valores por defecto se aplican; admite cualquier versión, como serf-0.9.4; sin ella, la más reciente"})
+      .with_version()
       .selects_defaults(kMemberlistDefaults);
   f("suspicion-mult", &Config::suspicion_mult,
     {"with a suspicion-timeout of 0s, a suspicion lasts so many periods, times log10(n) above 10 members",

@@ -29,7 +29,7 @@ void Swim::on_start(Ctx& ctx) {
   durable.has_lived = true;
   arm_timers(ctx);
   // The join. It tells a member that starts late whom the others have removed, perhaps itself.
-  if (ctx.config().like == Program::memberlist)
+  if (ctx.config().like != Program::none)
     for (const NodeId peer : some_alive(ctx, kJoinAddresses, kNobody)) push_pull(ctx, peer);
 }
 
@@ -153,7 +153,7 @@ void Swim::begin_round(Ctx& ctx) {
   Ping ping{ctx.self(), round_.sequence, news_for(ctx, round_.target)};
   // memberlist tells a suspect of the suspicion in each ping, so that it can refute at once.
   if (const Update known = known_[round_.target];
-      known.state == State::suspect && ctx.config().like == Program::memberlist)
+      known.state == State::suspect && ctx.config().like != Program::none)
     ping.updates.push_back(known);
   ctx.send(round_.target, ping);
   ctx.arm(Timer::timeout, ctx.config().timeout);
@@ -161,7 +161,7 @@ void Swim::begin_round(Ctx& ctx) {
 
 void Swim::ask_others(Ctx& ctx) {
   if (round_.acked || round_.target == kNobody) return;
-  round_.helpers = ctx.config().like == Program::memberlist
+  round_.helpers = ctx.config().like != Program::none
                        ? some_alive(ctx, ctx.config().indirect, round_.target)
                        : order_.some(ctx.random(), ctx.config().indirect, round_.target);
   if (ctx.config().tcp_pings) ping_by_tcp(ctx);

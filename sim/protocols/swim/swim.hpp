@@ -68,7 +68,7 @@ enum class SendError : std::uint8_t {
 };
 
 /// The real program whose defaults and fixed rules apply.
-enum class Program : std::uint8_t { none, memberlist };
+enum class Program : std::uint8_t { none, memberlist, serf };
 
 struct Swim : FailureDetector {
   static constexpr std::string_view name = "swim";
@@ -234,7 +234,7 @@ struct Swim : FailureDetector {
   // Gossip, and the uses of TCP: memberlist.cpp.
   /// Sends waiting updates to at most so many random members.
   void gossip(Ctx& ctx, std::size_t members);
-  /// With Program::memberlist, a member forgets those that it removed before `gossip_to_the_dead_time`.
+  /// With `like`, a member forgets those that it removed before `gossip_to_the_dead_time`.
   bool is_forgotten(const Ctx& ctx, NodeId member) const;
   void push_pull_later(Ctx& ctx) const;
   void push_pull(Ctx& ctx, NodeId peer);
