@@ -129,7 +129,7 @@ void Load::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
 void Load::ask(Ctx& ctx, std::uint32_t user) {
   if (ctx.config().targets.empty()) return;
   if (const auto* budget = std::get_if<resilience::BudgetSettings>(&ctx.config().retry_budget))
-    budget_.earn(*budget);
+    budget_.earn(*budget, ctx.now());
   const std::uint32_t keys = ctx.config().keys;
   const auto drawn = keys == 1 ? 0 : static_cast<std::uint32_t>(ctx.random().below(keys));
   send(ctx, {.operation = kNoOperation, .user = user, .key = ctx.config().first_key + drawn});

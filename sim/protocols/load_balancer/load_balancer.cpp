@@ -110,7 +110,7 @@ void LoadBalancer::on_message(Ctx& ctx, NodeId from, const visits::Visit& visit)
 
 void LoadBalancer::begin(Ctx& ctx, const Forwarded& request) {
   if (const auto* budget = std::get_if<resilience::BudgetSettings>(&ctx.config().retry_budget))
-    budget_.earn(*budget);
+    budget_.earn(*budget, ctx.now());
   forward(ctx, request);
 }
 

@@ -54,7 +54,7 @@ void Service::start_call(Ctx& ctx, const OpenCall& call) {
   // Parallel calls do not follow from each other.
   const auto scope = ctx.resume(number);
   if (const auto* budget = std::get_if<resilience::BudgetSettings>(&ctx.config().retry_budget))
-    dependencies_[step_of(call).to[call.first]].budget.earn(*budget);
+    dependencies_[step_of(call).to[call.first]].budget.earn(*budget, ctx.now());
   Entry entry = Entry::entered;
   if (const auto* limits = std::get_if<resilience::BulkheadSettings>(&ctx.config().bulkhead)) {
     Dependency& dependency = dependencies_[step_of(call).to[call.first]];

@@ -132,14 +132,14 @@ using RetryWatch = BasicRetryWatch<RetryStorm, RetriesFade>;
 class MarkedBudget {
  public:
   /// Call it for each new request.
-  void earn(const resilience::BudgetSettings& settings) {
-    budget_.earn(settings);
+  void earn(const resilience::BudgetSettings& settings, LocalTime now) {
+    budget_.earn(settings, now);
     refusals_.add(false);
   }
   /// Takes a retry. Returns false if none is left.
   template <class Ctx>
   bool spend(Ctx& ctx, const resilience::BudgetSettings& settings) {
-    if (budget_.spend(settings)) return true;
+    if (budget_.spend(settings, ctx.now())) return true;
     if (refusals_.add(true) == resilience::Lately::Turn::begins) ctx.mark(BudgetSpent{});
     return false;
   }

@@ -67,7 +67,7 @@ void Swim::apply(Ctx& ctx, Update news) {
   // Each confirmation restarts the timer, so only the suspicion knows the whole wait.
   UserText waited;
   if (const auto ended = suspicions_.extract(news.member); ended && news.by == ctx.self())
-    waited = say(kUnrefuted, both(to_three_digits(ctx.now() - ended.mapped().began)));
+    waited = say(kUnrefuted, duration_text(to_three_digits(ctx.now() - ended.mapped().began)));
   if (news.state == State::suspect) {
     if (before != State::suspect) mark_news(ctx, Suspected{news.member, news.by, news.incarnation}, news);
     else ctx.follow(news.origin);
