@@ -36,8 +36,10 @@ constexpr Text kNoFile{"handed in nothing", "no ha entregado nada"};
 constexpr Text kUnreadAnswers{"the file with the answers cannot be read",
                               "no se puede leer el archivo con las respuestas"};
 constexpr Text kExerciseChanged{
-    "the exercise or netsplit has changed since the assignment was made; today's runs count",
-    "el ejercicio o netsplit ha cambiado desde que se creó la tarea; cuentan las ejecuciones de hoy"};
+    "the exercise or netsplit has changed since the assignment was made. Answers that fail now are not marked. Mark them by hand, or grade with the former version",
+    "el ejercicio o netsplit ha cambiado desde que se creó la tarea. Las respuestas que ahora fallan quedan sin calificar. Califíquelas a mano, o use la versión anterior"};
+constexpr Text kMayHaveBeenRight{"not marked, because the exercise or netsplit has changed. Today: {}",
+                                 "sin calificar, porque el ejercicio o netsplit ha cambiado. Hoy: {}"};
 
 using SheetField = course::Handout::Field;
 
@@ -137,6 +139,15 @@ std::vector<Mark> mark_exercise(const course::Lesson& lesson, const Key::Version
   if (!has_stages) std::get<course::Programming>(exercise.kind).lab_file.clear();
   const course::GivenAnswer program = program_in(answers, lesson);
   return {program.answer.empty() ? without_value(program) : mark_program(exercise, program, rules)};
+}
+
+/// The student worked with other runs, so today's runs can only confirm an answer.
+Mark in_changed_exercise(Mark mark) {
+  if (mark.state != Mark::State::marked || mark.share >= 1) return mark;
+  mark.share = 0;
+  mark.state = Mark::State::unmarked;
+  mark.reason = say(kMayHaveBeenRight, mark.reason);
+  return mark;
 }
 
 Mark mark_predictions(const Key::Lesson& lesson, const Submission& submission,
@@ -242,11 +253,16 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
       });
     }
     if (assigned.digest.empty()) continue;
+    if (std::holds_alternative<course::Programming>(lesson.exercise.value().kind))
+      marks.skips_programs = rules.mode == ProgramRules::Mode::skip;
     if (has_changed[position]) marks.remarks.push_back(say(kInLesson, lesson.number, say(kExerciseChanged)));
     const std::vector<Marks::Item> items = exercise_items(lesson);
     for (std::size_t part = 0; part < items.size(); ++part)
       add_item(marks, items[part], submissions,
-               [&](std::size_t i) { return unpacked_mark(results[i * lessons + position], part); });
+               [&](std::size_t i) {
+                 Mark mark = unpacked_mark(results[i * lessons + position], part);
+                 return has_changed[position] ? in_changed_exercise(std::move(mark)) : mark;
+               });
   }
   return marks;
 }

@@ -50,6 +50,8 @@ struct Marks {
   std::vector<UserText> remarks{};
   /// The items are the stages of one lab, and Item::lesson is the number of a stage.
   bool is_lab = false;
+  /// The assignment has a program, and the rules did not run it.
+  bool skips_programs = false;
 
   double most_points() const;
 };

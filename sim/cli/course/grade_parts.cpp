@@ -147,7 +147,7 @@ void report_marks(grading::Marks& all, const std::optional<grading::Worksheet>& 
   if (const auto unmarked = std::ranges::count(all.students, false, &grading::Marks::Student::has_total);
       unmarked != 0)
     all.remarks.push_back(joined(say(kGradeUnmarked, unmarked), ". ",
-                                 runs_programs(arguments) ? UserText{} : say(kGradeSkipsPrograms)));
+                                 all.skips_programs ? say(kGradeSkipsPrograms) : UserText{}));
   const std::vector<std::string> written = write_marks(all, worksheet, output, terminal.language);
   if (const UserText talk = grading::headline(all); !talk.empty()) dialogue.write(talk, Ink::bold);
   print(terminal, grading::marks_grid(all, terminal.language, terminal.ascii));
