@@ -80,8 +80,9 @@ constexpr Text kTamperings[] = {
     {"{1} overhears {0}", "{1} escucha {0}"},
     {"the network duplicates {0}", "la red duplica {0}"}};
 
-constexpr Text kInHandshake{"waiting for TCP's handshake, whose answer is in transit from {0} to {1}",
-                            "esperando a que se establezca la conexión TCP, cuya respuesta viaja de {0} a {1}"};
+constexpr Text kInHandshake{
+    "waiting for TCP's handshake, whose answer is in transit from {0} to {1}",
+    "esperando a que se establezca la conexión TCP, cuya respuesta viaja de {0} a {1}"};
 
 /// Only a handshake delays a message in the opposite direction.
 bool waits_for_handshake(const Row& row, const Row& sent) {

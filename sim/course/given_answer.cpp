@@ -62,11 +62,27 @@ bool changes_verdict(const GivenAnswer& given, const Quiz& quiz, const Quiz::Ite
 /// Whether a model of the scenario was corrected after the last program that wrote progress of format 1.
 bool has_changed_since_format_1(const Scenario& scenario) {
   // A protocol, or "protocol.parameter" if only the scenarios with that parameter have changed.
-  constexpr std::string_view kChanged[] = {
-      "heartbeat", "phi-accrual", "load", "visitors", "bulk", "register-client",
-      "bank",         "beam",     "journal-store.sync", "load-balancer",          "membership",
-      "orchestrator", "pod",      "quorum-store.asks",  "quorum-store.reads-ask", "quorum-store.sync",
-      "service",      "sharding", "status-news",        "swim.reconnect",         "visits"};
+  constexpr std::string_view kChanged[] = {"heartbeat",
+                                           "phi-accrual",
+                                           "load",
+                                           "visitors",
+                                           "bulk",
+                                           "register-client",
+                                           "bank",
+                                           "beam",
+                                           "journal-store.sync",
+                                           "load-balancer",
+                                           "membership",
+                                           "orchestrator",
+                                           "pod",
+                                           "quorum-store.asks",
+                                           "quorum-store.reads-ask",
+                                           "quorum-store.sync",
+                                           "service",
+                                           "sharding",
+                                           "status-news",
+                                           "swim.reconnect",
+                                           "visits"};
   for (const Group& group : scenario.groups)
     for (const StackEntry& layer : group.stack) {
       const ProtocolInfo& protocol = *layer.protocol;

@@ -258,11 +258,10 @@ Marks mark_class(const Key& key, const course::Course& course, const Submissions
     if (has_changed[position]) marks.remarks.push_back(say(kInLesson, lesson.number, say(kExerciseChanged)));
     const std::vector<Marks::Item> items = exercise_items(lesson);
     for (std::size_t part = 0; part < items.size(); ++part)
-      add_item(marks, items[part], submissions,
-               [&](std::size_t i) {
-                 Mark mark = unpacked_mark(results[i * lessons + position], part);
-                 return has_changed[position] ? in_changed_exercise(std::move(mark)) : mark;
-               });
+      add_item(marks, items[part], submissions, [&](std::size_t i) {
+        Mark mark = unpacked_mark(results[i * lessons + position], part);
+        return has_changed[position] ? in_changed_exercise(std::move(mark)) : mark;
+      });
   }
   return marks;
 }

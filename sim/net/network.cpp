@@ -206,7 +206,8 @@ Fate Network::through(const Line& line, Draws& draws, FaultId degraded, const Pa
 
 void Network::stop_sending(NodeId node, SimTime now) {
   if (first_of_sender_.empty()) return;
-  for (std::uint32_t next = first_of_sender_[node.index()]; next != 0; next = states_[next - 1].next_of_sender)
+  for (std::uint32_t next = first_of_sender_[node.index()]; next != 0;
+       next = states_[next - 1].next_of_sender)
     if (auto packets = states_[next - 1].transmitter.clear(now); !packets.empty())
       queue_changes_.push_back({node, state_of_.to(next - 1), std::move(packets)});
 }

@@ -134,6 +134,10 @@ class StreamSender {
   SimTime stuck_since() const { return progress_; }
   /// Nothing waits, and all that was sent is acknowledged.
   bool is_done() const { return queue_.empty() && outstanding_.empty(); }
+  /// One fragment is in flight, for the first time, and nothing waits behind it.
+  bool has_lone_fragment() const {
+    return queue_.empty() && outstanding_.size() == 1 && !outstanding_.front().fragment.again && lost_ == 0;
+  }
   /// Fragments that have been made.
   std::uint32_t cut_so_far() const { return first_ + static_cast<std::uint32_t>(outstanding_.size()); }
   /// Bytes of the owner's messages that are not acknowledged.

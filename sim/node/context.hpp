@@ -349,7 +349,9 @@ class Context : public causes::CauseContext {
   /// The same, but the layers also lose their durable state.
   void start_above_with_empty_disk() { frame_->effects->add({.kind = Effect::Kind::start_above, .a = 1}); }
   /// The same with an empty disk, and the node gets a new name and address, as a new pod does.
-  void start_above_with_new_name() { frame_->effects->add({.kind = Effect::Kind::start_above, .a = 1, .b = 1}); }
+  void start_above_with_new_name() {
+    frame_->effects->add({.kind = Effect::Kind::start_above, .a = 1, .b = 1});
+  }
 
   /// In on_leave: the shutdown waits at this layer until allow_exit(). Requires P::may_delay_exit.
   void delay_exit() {

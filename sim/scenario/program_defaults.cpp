@@ -24,7 +24,8 @@ struct ProgramRelease {
 /// Reads "nginx", "nginx-1.22" or "1.22". Nothing if the version has other parts than numbers.
 std::optional<ProgramRelease> release_in(std::string_view word) {
   const std::size_t digit = word.find_first_of("0123456789");
-  if (digit == std::string_view::npos || (digit != 0 && word[digit - 1] != '-')) return ProgramRelease{word, {}};
+  if (digit == std::string_view::npos || (digit != 0 && word[digit - 1] != '-'))
+    return ProgramRelease{word, {}};
   ProgramRelease release{word.substr(0, digit == 0 ? 0 : digit - 1), {}};
   for (const auto part : std::views::split(word.substr(digit), '.')) {
     const auto number = parse_number<unsigned>(std::string_view(part));
@@ -83,8 +84,9 @@ std::optional<std::size_t> word_of_release(const FieldInfo& field, const Json& w
   if (given->program.empty() && !given->version.empty()) given->program = field.words.front();
   if (given->program == "none" && !given->version.empty()) return {};
   for (std::size_t i = 0; i < field.words.size() && !given->version.empty(); ++i)
-    if (const auto word = release_in(field.words[i]);
-        word && word->program == given->program && !word->version.empty() && is_up_to(given->version, word->version))
+    if (const auto word = release_in(field.words[i]); word && word->program == given->program &&
+                                                      !word->version.empty() &&
+                                                      is_up_to(given->version, word->version))
       return i;
   const auto newest = std::ranges::find(field.words, given->program);
   if (newest == field.words.end()) return {};

@@ -282,7 +282,7 @@ std::optional<FieldValue> Reading::read_field(const Spot& spot, const FieldInfo&
       return FieldValue{std::move(*law)};
     }
     case FieldType::word: {
-      if (const auto release = field.takes_version ? word_of_release(field, *spot) : std::nullopt)
+      if (const auto release = field.takes_version ? word_of_release(field, spot.json()) : std::nullopt)
         return FieldValue{*release};
       const std::vector<std::string_view> words(field.words.begin(), field.words.end());
       const auto word = read_word(spot, words);

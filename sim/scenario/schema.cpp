@@ -174,7 +174,8 @@ Json of_field(const FieldInfo& field) {
       Json schema;
       schema["enum"] = field.words;
       if (field.takes_version)
-        schema = Json{{"anyOf", Json::array({schema, Json{{"type", "string"}, {"pattern", "^([a-z]+-)?[0-9.]+$"}}})}};
+        schema = Json{
+            {"anyOf", Json::array({schema, Json{{"type", "string"}, {"pattern", "^([a-z]+-)?[0-9.]+$"}}})}};
       return or_param(schema);
     }
     case FieldType::choice: {

@@ -186,6 +186,7 @@ RowId Recorder::add_booking(const Note& note, RowId parent) {
 }
 
 void Recorder::rebook(const Note& note) {
+  if (note.message == kNoEvent) return;
   const SimTime starts = detail::later(now_, note.waits), leaves = detail::later(starts, note.lasts);
   RowId id = graph_.row_of(note.message);
   if (id != kNoRow && graph_.rows[id].kind == Row::Kind::delayed) {

@@ -118,6 +118,15 @@ void UsageLog::cross(const Note& note) {
   if (drop != Drop::queue_full) meter.book({note.waits, note.lasts, note.amount});
 }
 
+/// The first note of a link cancels its bookings, and each further one books a packet again.
+void UsageLog::rebook(const Note& note) {
+  const auto link = links_.find(usage_key(note.node, note.which.peer.value));
+  if (link == links_.end()) return;
+  numbers::UsageMeter& meter = meter_at(link->second, note.time);
+  if (note.is_timed) meter.book({note.waits, note.lasts, note.amount});
+  else meter.clear();
+}
+
 std::size_t UsageLog::entry_of(Site& site, const Note& note, const Resource* declared) {
   for (const std::size_t entry : site.entries) {
     const Which& which = entries_[entry].which;

@@ -43,6 +43,7 @@ class UsageLog {
   void on(const Note& note) {
     if (note.kind <= Note::Kind::refuse) use(note);
     else if (note.kind == Note::Kind::crossed && note.is_timed) cross(note);
+    else if (note.kind == Note::Kind::rebooked) rebook(note);
   }
   void on(const Record& record);
 
@@ -62,6 +63,7 @@ class UsageLog {
 
   void use(const Note& note);
   void cross(const Note& note);
+  void rebook(const Note& note);
   void claim(Site& site, std::size_t entry, const Note& note);
   void release(Site& site, const Note& note);
   void change_node(const Record& record);

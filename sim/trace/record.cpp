@@ -25,8 +25,8 @@ constexpr const char* kKinds[] = {"start",         "sent",          "duplicated"
 static_assert(std::size(kKinds) == static_cast<std::size_t>(RecordKind::sigterm) + 1);
 
 constexpr const char* kDrops[] = {
-    "none",    "cut",     "loss",           "degraded",   "node-down",   "node-absent", "no-port",
-    "stopped", "crashed", "released",       "queue-full", "corrupted",   "no-route",    "too-many-hops",
+    "none",    "cut",     "loss",           "degraded",   "node-down",    "node-absent", "no-port",
+    "stopped", "crashed", "released",       "queue-full", "corrupted",    "no-route",    "too-many-hops",
     "moved",   "too-big", "unknown-format", "rejected",   "stream-reset", "unsent"};
 static_assert(std::size(kDrops) == kDropKinds);
 

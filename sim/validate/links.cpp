@@ -65,8 +65,9 @@ Samples mm1k(const Paper& paper, std::uint64_t seed, Laboratory& laboratory) {
   const auto trial = laboratory.trial(
       link_scenario(
           span.length, span.warm_up,
-          fmt::format(R"("rate": "{}", "size": "125kB", "sizes": "exponential", "to": "sink", "transport": "datagrams")",
-                      rate_of(rho / kService)),
+          fmt::format(
+              R"("rate": "{}", "size": "125kB", "sizes": "exponential", "to": "sink", "transport": "datagrams")",
+              rate_of(rho / kService)),
           fmt::format(R"("delay": "0ns", "bandwidth": "1Gbit/s", "buffer-packets": {})", paper.integer("K"))),
       seed);
   trial->run();
@@ -101,7 +102,8 @@ Samples head_of_line(const Paper& paper, std::uint64_t seed, Laboratory& laborat
   const std::string command =
       R"({{"at": "1s", "do": "bulk.send", "on": "source", "to": "sink", "size": "{}B"}})";
   const auto trial = laboratory.trial(
-      link_scenario(2 + 1.01 * (size + 100) / speed + paper.number("latency_s"), 0, R"("transport": "datagrams")",
+      link_scenario(2 + 1.01 * (size + 100) / speed + paper.number("latency_s"), 0,
+                    R"("transport": "datagrams")",
                     fmt::format(R"("delay": "{}", "bandwidth": "{}bit/s", {})",
                                 duration_of_seconds(paper.number("latency_s")),
                                 static_cast<std::int64_t>(speed * 8 + 0.5), kIdealTcp),

@@ -72,8 +72,9 @@ std::vector<std::string> write_marks(const grading::Marks& all,
     write_file(paths.emplace_back((folder / name).string()), text, Readers::owner);
   };
   const std::string table = grading::marks_csv(all, language);
-  const std::string seals = seal_of("marks.csv", table) + (worksheet ? seal_of("moodle.csv", worksheet->text())
-                                                                     : stored_seal(folder, "moodle.csv"));
+  const std::string seals =
+      seal_of("marks.csv", table) +
+      (worksheet ? seal_of("moodle.csv", worksheet->text()) : stored_seal(folder, "moodle.csv"));
   write("marks.html", grading::marks_page(all, language, worksheet.has_value()) + seals);
   write("marks.csv", table);
   if (worksheet) write("moodle.csv", worksheet->text());

@@ -13,7 +13,6 @@ namespace {
 
 constexpr std::string_view kArrivals[] = {"poisson", "periodic"};
 constexpr std::string_view kSizes[] = {"constant", "exponential"};
-constexpr std::string_view kBulkTransports[] = {"by-size", "datagrams"};
 
 /// An exponential size with that mean, to the nearest byte, of at least one.
 std::uint32_t exponential_size(std::int64_t mean, double unit) {
@@ -47,9 +46,7 @@ void Bulk::Config::fields(Fields<Config>& f) {
   f("lane", &Config::lane,
     {"the lane for all messages; default: see transport",
      "el carril de todos los mensajes; por defecto, véase transport"});
-  f.word("transport", &Config::transport, kBulkTransports,
-         {"without a lane. by-size: a message above 64KiB uses TCP; datagrams: each message is one packet, as queueing formulas assume",
-          "si no hay carril. by-size: un mensaje de más de 64KiB usa TCP; datagrams: cada mensaje es un solo paquete, como suponen las fórmulas de colas"});
+  f.word("transport", &Config::transport, kSizedTransports, kSizedTransportHelp);
 }
 
 void Bulk::on_configured(Context<Bulk>& ctx) {
@@ -83,8 +80,8 @@ void Bulk::send(Context<Bulk>& ctx, NodeId to, std::uint32_t size, bool commande
   ++sent_;
   bytes_sent_.count += size;
   const Config& config = ctx.config();
-  const bool is_whole = config.lane.none() && config.transport == Transport::datagrams;
-  ctx.send(to, BulkMessage{ctx.now(), size, commanded}, is_whole ? kOneDatagram : config.lane);
+  ctx.send(to, BulkMessage{ctx.now(), size, commanded},
+           config.lane.none() ? lane_for(config.transport) : config.lane);
 }
 
 void Bulk::on_message(Context<Bulk>& ctx, NodeId from, const BulkMessage& parcel) {

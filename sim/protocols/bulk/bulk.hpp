@@ -7,6 +7,7 @@
 
 #include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
+#include "sim/protocols/services/large_messages.hpp"
 
 namespace netsplit {
 
@@ -94,7 +95,6 @@ struct Bulk {
 
   enum class Arrivals : std::uint8_t { poisson, periodic };
   enum class Sizes : std::uint8_t { constant, exponential };
-  enum class Transport : std::uint8_t { by_size, datagrams };
 
   struct Config {
     Rate rate;
@@ -103,7 +103,7 @@ struct Bulk {
     Sizes sizes = Sizes::constant;
     NodeSet to;
     Lane lane;
-    Transport transport = Transport::by_size;
+    SizedTransport transport = SizedTransport::by_size;
     static void fields(Fields<Config>& f);
   };
 

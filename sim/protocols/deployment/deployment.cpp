@@ -169,8 +169,7 @@ void Controller::schedule(Ctx& ctx) {
       std::erase_if(fitting, [&](NodeId node) {
         return durable.replicas >= all.size() || node < all[durable.replicas];
       });
-    else if (!std::ranges::all_of(fitting, was_used))
-      std::erase_if(fitting, was_used);
+    else if (!std::ranges::all_of(fitting, was_used)) std::erase_if(fitting, was_used);
     has_pending = has_pending || fitting.empty();
     if (fitting.empty()) continue;
     pod.node =

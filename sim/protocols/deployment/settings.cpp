@@ -80,9 +80,10 @@ void ControllerSettings::fields(Fields<ControllerSettings>& f) {
      "tiempo hasta que los balanceadores saben que un pod está listo o ya no está"})
       .assumed();
   static constexpr std::string_view kReleases[] = {"kubernetes", "kubernetes-1.33"};
-  f.word("like", &ControllerSettings::like, kReleases,
-         {"the release of Kubernetes whose rules apply; any version, as in 1.37; without one: the newest",
-          "la versión de Kubernetes cuyas reglas se aplican; admite cualquiera, como 1.37; sin ella, la más reciente"})
+  f.word(
+       "like", &ControllerSettings::like, kReleases,
+       {"the release of Kubernetes whose rules apply; any version, as in 1.37; without one: the newest",
+        "la versión de Kubernetes cuyas reglas se aplican; admite cualquiera, como 1.37; sin ella, la más reciente"})
       .with_version();
 }
 

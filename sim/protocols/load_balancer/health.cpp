@@ -158,8 +158,7 @@ void LoadBalancer::judge(Ctx& ctx, std::size_t place, bool well, const Because& 
   if (checks == nullptr) return;
   Health& health = health_[place];
   health.asked = 0;
-  if (ctx.config().is_haproxy())
-    ctx.arm(Timer::next_check, checks->interval, targets_[place].node);
+  if (ctx.config().is_haproxy()) ctx.arm(Timer::next_check, checks->interval, targets_[place].node);
   if (std::exchange(health.is_new, false)) {
     health.up = well;
     health.was_never_up = !well;

@@ -40,8 +40,7 @@ void LoadBalancer::on_configured(Ctx& ctx) {
     health.push_back(known && checks != nullptr ? health_[before] : Health{.heard = ctx.now()});
     if (!known && checks != nullptr) health.back().is_new = checks->check_first;
     // HAProxy takes a new target out at its first failed check.
-    if (!known && checks != nullptr && config.is_haproxy())
-      health.back().contrary = checks->fall - 1;
+    if (!known && checks != nullptr && config.is_haproxy()) health.back().contrary = checks->fall - 1;
     const bool has_detection = std::holds_alternative<ConsecutiveErrors>(config.outlier_detection),
                is_passive = std::holds_alternative<PassiveChecks>(config.outlier_detection);
     health.back().ejection = known && has_detection ? health_[before].ejection : Ejection{};

@@ -139,9 +139,10 @@ void LoadBalancer::Config::fields(Fields<Config>& f) {
     {"whether errors take a target out of rotation", "si los errores retiran un destino del reparto"})
       .may_become("consecutive-5xx");
   f.word("transport", &Config::transport, serving::kCarriers, serving::kCarrierHelp);
-  f.word("like", &Config::like, kBalancerPrograms,
-         {"the real program whose rules and defaults apply; add any version, as in nginx-1.22; without one: the newest",
-          "el programa real cuyas reglas y valores por defecto se aplican; admite cualquier versión, como nginx-1.22; sin ella, la más reciente"})
+  f.word(
+       "like", &Config::like, kBalancerPrograms,
+       {"the real program whose rules and defaults apply; add any version, as in nginx-1.22; without one: the newest",
+        "el programa real cuyas reglas y valores por defecto se aplican; admite cualquier versión, como nginx-1.22; sin ella, la más reciente"})
       .with_version()
       .selects_defaults(kBalancerDefaults);
   f.word(

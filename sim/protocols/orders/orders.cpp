@@ -52,6 +52,7 @@ void Orders::Config::fields(Fields<Config>& f) {
       .at_most(1'000'000);
   f("compress", &Config::compress, {"whether items are compressed", "si comprime los artículos"})
       .may_become("on");
+  f.word("transport", &Config::transport, kSizedTransports, kSizedTransportHelp);
 }
 
 void Orders::on_message(Context<Orders>& ctx, NodeId from, const ordering::LookUp& question) {
@@ -70,14 +71,15 @@ void Orders::on_message(Context<Orders>& ctx, NodeId from, const ordering::LookU
     send_as(static_cast<std::int64_t>(static_cast<double>(plain) * on->to.value + 0.5));
     answer.takes = on->per_kb * (plain / 1000) + on->per_kb * (plain % 1000) / 1000;
   }
-  if (answer.takes == Duration{0} && uncompressed_.empty()) return ctx.send(from, answer.items);
+  if (answer.takes == Duration{0} && uncompressed_.empty())
+    return ctx.send(from, answer.items, lane_for(ctx.config().transport));
   compressing_ += answer.takes;
   uncompressed_.push_back(answer);
   if (uncompressed_.size() == 1) ctx.arm(Timer::compressed, answer.takes);
 }
 
 void Orders::on_timer(Context<Orders>& ctx, Timer) {
-  ctx.send(uncompressed_.front().to, uncompressed_.front().items);
+  ctx.send(uncompressed_.front().to, uncompressed_.front().items, lane_for(ctx.config().transport));
   uncompressed_.pop_front();
   if (!uncompressed_.empty()) ctx.arm(Timer::compressed, uncompressed_.front().takes);
 }

@@ -11,6 +11,7 @@
 
 #include "sim/node/badge.hpp"
 #include "sim/node/protocol.hpp"
+#include "sim/protocols/services/large_messages.hpp"
 #include "sim/protocols/services/ordering.hpp"
 
 namespace netsplit {
@@ -62,6 +63,7 @@ struct Orders {
     Bytes item_size{2000};
     Bytes answer_size{200};
     std::variant<Off, On> compress;
+    SizedTransport transport = SizedTransport::by_size;
     static void fields(Fields<Config>& f);
   };
 

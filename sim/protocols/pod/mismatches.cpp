@@ -155,7 +155,8 @@ std::vector<Mismatch> Pod::mismatches(const Config& config, const Surroundings& 
   if (const std::string& bottom = deployment.layers(around.first).front().protocol->name; bottom != name)
     found.push_back({say(kPodNotLowest, bottom), say(kPodNotLowestFix)});
   for (const ProbeSettings* const settings : {&config.liveness_probe, &config.startup_probe})
-    if (const auto* probe = std::get_if<HttpGetProbe>(settings); probe != nullptr && probe->success_threshold != 1)
+    if (const auto* probe = std::get_if<HttpGetProbe>(settings);
+        probe != nullptr && probe->success_threshold != 1)
       found.push_back({say(kPodThreshold), say(kPodThresholdFix)});
   for (Mismatch& one : contradicting_times(config)) found.push_back(std::move(one));
   if (deployment.uses(around.first, Container::name)) return found;

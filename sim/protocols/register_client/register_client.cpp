@@ -224,7 +224,8 @@ void RegisterClient::retry(Ctx& ctx, OperationId id) {
   Pending& operation = *pending_.find(id);
   const std::size_t servers = servers_of(ctx).size();
   const std::size_t next = servers == 0 ? 0 : (operation.server + 1) % servers;
-  const bool has_stale_hint = operation.redirected && server_ == operation.hinter && (!served_ || *served_ < operation.sent);
+  const bool has_stale_hint =
+      operation.redirected && server_ == operation.hinter && (!served_ || *served_ < operation.sent);
   if (server_ == operation.server) server_ = next;
   else if (has_stale_hint && servers > 0) server_ = (server_ + 1) % servers;
   if (operation.retries == ctx.config().retries) {

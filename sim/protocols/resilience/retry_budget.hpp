@@ -24,8 +24,9 @@ struct NoBudget {
 /// minRetriesPerSec times ttl.
 struct BudgetSettings {
   static constexpr std::string_view name = "budget";
-  static constexpr Text help{"retries are limited to a share of the recent requests, plus a reserve",
-                             "los reintentos se limitan a una proporción de las peticiones recientes, más una reserva"};
+  static constexpr Text help{
+      "retries are limited to a share of the recent requests, plus a reserve",
+      "los reintentos se limitan a una proporción de las peticiones recientes, más una reserva"};
   Probability share{0.2};
   std::uint32_t reserve = 100;
   Duration ttl = std::chrono::seconds{10};

@@ -201,8 +201,9 @@ void Server::ask_dependency(Ctx& ctx, std::uint32_t worker) {
   asking.asked = ++next_asked_;
   asking.asked_at = ctx.now();
   asking.dependency = config.depends_on[turn_++ % config.depends_on.size()];
-  asking.ticket = connections_.send(ctx, config.transport, asking.dependency,
-                                    serving::Request{next_asked_, config.dependency_timeout, asking.job.again});
+  asking.ticket =
+      connections_.send(ctx, config.transport, asking.dependency,
+                        serving::Request{next_asked_, config.dependency_timeout, asking.job.again});
   ctx.arm(Timer::dependency, config.dependency_timeout, About{worker});
   ++asking_;
   meter(ctx);

@@ -1,5 +1,6 @@
 #include "sim/protocols/sessions/sessions.hpp"
 #include "sim/protocols/services/request_connections.hpp"
+#include "sim/protocols/services/server_admin.hpp"
 
 namespace netsplit::sessions {
 
@@ -12,8 +13,6 @@ using visits::Wish;
 namespace {
 constexpr Text kNoStore{"that node does not store log-ins: in `kept-by`, name nodes that run `sessions`",
                         "ese nodo no guarda sesiones: indique en `kept-by` nodos que ejecuten `sessions`"};
-/// Servers and their store talk over TCP.
-constexpr Lane kSessionLane{"sessions"};
 }  // namespace
 
 void Sessions::Config::fields(Fields<Config>& f) {
@@ -28,7 +27,7 @@ void Sessions::on_start(Ctx& ctx) {
     targets::tell_of_wrong<Port>(ctx, {store->at}, kNoStore);
   if (const auto* replicated = std::get_if<Replicated>(&ctx.config().kept_by))
     targets::tell_of_wrong<Port>(ctx, replicated->with, kNoStore);
-  for (const NodeId other : others(ctx)) ctx.send(other, AskForAll{}, kSessionLane);
+  for (const NodeId other : others(ctx)) admin::tell<Port>(ctx, other, AskForAll{});
 }
 
 NodeSet Sessions::others(Ctx& ctx) const {
@@ -54,11 +53,12 @@ void Sessions::log_in(Ctx& ctx, NodeId visitor, const Visit& visit) {
   known.cookies.expires = 0;
   const auto& kept_by = ctx.config().kept_by;
   if (const auto* store = std::get_if<Store>(&kept_by))
-    return ctx.send(store->at, Keep{known.cookies.session, wait_for_store(ctx, *store, visitor, known)}, kSessionLane);
+    return admin::tell<Port>(ctx, store->at,
+                             Keep{known.cookies.session, wait_for_store(ctx, *store, visitor, known)});
   if (const auto* token = std::get_if<Token>(&kept_by))
     known.cookies.expires = ns(ctx.wall() + token->lifetime);
   else sessions_.insert(known.cookies.session);
-  for (const NodeId other : others(ctx)) ctx.send(other, Keep{known.cookies.session, 0}, kSessionLane);
+  for (const NodeId other : others(ctx)) admin::tell<Port>(ctx, other, Keep{known.cookies.session, 0});
   answer(ctx, visitor, known, Verdict::ok);
 }
 
@@ -66,14 +66,15 @@ void Sessions::log_in(Ctx& ctx, NodeId visitor, const Visit& visit) {
 void Sessions::log_out(Ctx& ctx, const Visit& visit) {
   sessions_.erase(visit.cookies.session);
   if (const auto* store = std::get_if<Store>(&ctx.config().kept_by))
-    ctx.send(store->at, Forget{visit.cookies.session}, kSessionLane);
-  for (const NodeId other : others(ctx)) ctx.send(other, Forget{visit.cookies.session}, kSessionLane);
+    admin::tell<Port>(ctx, store->at, Forget{visit.cookies.session});
+  for (const NodeId other : others(ctx)) admin::tell<Port>(ctx, other, Forget{visit.cookies.session});
 }
 
 void Sessions::serve(Ctx& ctx, NodeId visitor, const Visit& visit) {
   const auto& kept_by = ctx.config().kept_by;
   if (const auto* store = std::get_if<Store>(&kept_by))
-    return ctx.send(store->at, LookFor{visit.cookies.session, wait_for_store(ctx, *store, visitor, visit)}, kSessionLane);
+    return admin::tell<Port>(ctx, store->at,
+                             LookFor{visit.cookies.session, wait_for_store(ctx, *store, visitor, visit)});
   if (std::holds_alternative<Token>(kept_by))
     return answer(ctx, visitor, visit,
                   ns(ctx.wall()) < visit.cookies.expires ? Verdict::ok : Verdict::expired);
@@ -92,8 +93,10 @@ std::uint64_t Sessions::wait_for_store(Ctx& ctx, const Store& store, NodeId visi
 
 void Sessions::on_timer(Ctx& ctx, Timer, About subject) {
   const auto late = asked_.extract(subject.value);
-  if (const auto* store = std::get_if<Store>(&ctx.config().kept_by))
+  if (const auto* store = std::get_if<Store>(&ctx.config().kept_by)) {
     ctx.missing(store->at, late.mapped().since);
+    admin::hang_up(ctx, store->at);
+  }
   answer(ctx, late.mapped().visitor, late.mapped().visit, Verdict::failed);
 }
 
@@ -106,17 +109,19 @@ void Sessions::on_message(Ctx& ctx, NodeId, const Found& found) {
 
 void Sessions::on_message(Ctx& ctx, NodeId from, const Keep& keep) {
   sessions_.insert(keep.session);
-  if (keep.number != 0) ctx.send(from, Found{keep.number, true}, kSessionLane);
+  if (keep.number != 0) admin::reply(ctx, from, Found{keep.number, true});
 }
 
 void Sessions::on_message(Ctx&, NodeId, const Forget& forget) { sessions_.erase(forget.session); }
 
 void Sessions::on_message(Ctx& ctx, NodeId from, const LookFor& look) {
-  ctx.send(from, Found{look.number, sessions_.contains(look.session)}, kSessionLane);
+  admin::reply(ctx, from, Found{look.number, sessions_.contains(look.session)});
 }
 
 void Sessions::on_message(Ctx& ctx, NodeId from, const AskForAll&) {
-  if (!sessions_.empty()) ctx.send(from, All{{sessions_.begin(), sessions_.end()}}, kSessionLane);
+  // It has restarted, so it does not know the connection to it.
+  if (!sessions_.empty()) admin::hang_up(ctx, from);
+  if (!sessions_.empty()) admin::reply(ctx, from, All{{sessions_.begin(), sessions_.end()}});
 }
 
 void Sessions::on_message(Ctx&, NodeId, const All& all) {

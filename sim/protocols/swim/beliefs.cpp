@@ -77,7 +77,8 @@ void Swim::apply(Ctx& ctx, Update news) {
     if (before == State::suspect) ctx.follow({});
   } else {
     ctx.disarm(Timer::suspicion, news.member);
-    if (news.state == State::faulty) mark_news(ctx, Faulty{news.member, news.by, news.incarnation}, news, waited);
+    if (news.state == State::faulty)
+      mark_news(ctx, Faulty{news.member, news.by, news.incarnation}, news, waited);
     else if (before != State::alive) mark_news(ctx, Alive{news.member, news.incarnation}, news);
   }
   known_.set(news);

@@ -12,7 +12,8 @@ constexpr std::string_view kReports[] = {"faulty", "suspect"};
 constexpr std::string_view kSendErrors[] = {"counts", "ignored"};
 constexpr std::string_view kSwimPrograms[] = {"none", "memberlist", "serf"};
 
-/// Source: DefaultLANConfig of memberlist 0.2.2 to 0.7.0. A packet of 1400 bytes has room for about 20 updates.
+/// Source: DefaultLANConfig of memberlist 0.2.2 to 0.7.0. A packet of 1400 bytes has room for about 20
+/// updates.
 constexpr ProgramDefault kLibraryDefaults[] = {
     {"memberlist", "timeout", "500ms"},
     {"memberlist", "suspicion-timeout", "0s"},
@@ -96,9 +97,10 @@ void Swim::Config::fields(Fields<Config>& f) {
           "is ignored",
           "un ping que no puede enviarse porque todos los enlaces de salida están cortados: cuenta contra "
           "su destino, o se ignora"});
-  f.word("like", &Config::like, kSwimPrograms,
-         {"the real program whose rules and defaults apply; add any version, as in serf-0.9.4; without one: the newest",
-          "el programa real cuyas reglas y valores por defecto se aplican; admite cualquier versión, como serf-0.9.4; sin ella, la más reciente"})
+  f.word(
+       "like", &Config::like, kSwimPrograms,
+       {"the real program whose rules and defaults apply; add any version, as in serf-0.9.4; without one: the newest",
+        "el programa real cuyas reglas y valores por defecto se aplican; admite cualquier versión, como serf-0.9.4; sin ella, la más reciente"})
       .with_version()
       .selects_defaults(kMemberlistDefaults);
   f("suspicion-mult", &Config::suspicion_mult,

@@ -67,7 +67,8 @@ void Visitors::ask(Ctx& ctx, std::uint32_t person, Wish wish) {
   const NodeId site =
       sites[sites.size() == 1 ? 0 : static_cast<std::size_t>(ctx.random().below(sites.size()))];
   const bool is_stolen = people_[person].is_robbed && wish == Wish::page;
-  const OperationId operation = is_stolen ? kNoOperation : ctx.invoke(static_cast<std::size_t>(wish), site.value, 0);
+  const OperationId operation =
+      is_stolen ? kNoOperation : ctx.invoke(static_cast<std::size_t>(wish), site.value, 0);
   const auto ticket = connections_.send<Port>(ctx, serving::Carrier::tcp, site,
                                               Visit{++next_, wish, people_[person].cookies});
   pending_[next_] = {operation, site, person, wish, ctx.now(), ticket};

@@ -278,7 +278,8 @@ void Faults::plan_new_name(RunState& run, NodeId node, FaultId fault) {
 
 /// Requires that the node is about to start.
 void Faults::take_new_name(const Parts& parts, NodeId node) {
-  if (const auto planned = new_names_.extract(node)) parts.transport.rename(parts.run, node, planned.mapped());
+  if (const auto planned = new_names_.extract(node))
+    parts.transport.rename(parts.run, node, planned.mapped());
 }
 
 /// A node that is down or absent gets its new size without being held down.
@@ -288,6 +289,8 @@ void Faults::resize(const Parts& parts, NodeId node, FaultId fault, const verbs:
   if (was_up) {
     parts.transport.lanes().hang_up(run, node);
     crash(parts, node, fault);
+    // The machine shuts down, so it refuses no connection.
+    parts.transport.lanes().power_off(run, node);
   }
   run.touch(fault, node);
   run.resize(node, verb.size);

@@ -1,8 +1,9 @@
-// The parts of congestion control that depend on a connection's route: the order of its packets, and the notes
-// about its window.
+// The parts of congestion control that depend on a connection's route: the order of its packets, the notes
+// about its window, and the short path of a lone packet.
 
 #include <algorithm>
 
+#include "sim/base/invariant.hpp"
 #include "sim/run/transport/transport.hpp"
 
 namespace netsplit {
@@ -60,6 +61,30 @@ void Lanes::note_limit(const RunState& run, Connection& c) const {
             .node = c.from,
             .which = {.label = c.lane, .peer = c.to},
             .sender = &state});
+}
+
+/// The acknowledgement of a lone packet releases nothing, so on a healthy link it needs no event. That halves
+/// the events of a request. Returns false, and does nothing, if it must travel.
+bool Lanes::acknowledge_at_once(RunState& run, Connection& c, const Fragment& fragment) {
+  Network& network = transport_.network();
+  StreamSender& sender = c.flow->sender;
+  if (!streams_.controls_congestion || c.remote() || c.state != Connection::State::open ||
+      !sender.has_lone_fragment() || c.flow->receiver.expected() != sender.cut_so_far() ||
+      !c.flow->waiting.empty() || !run.nodes.is_plain(c.from) || transport_.is_routed() ||
+      !network.only_delays(c.to, c.from))
+    return false;
+  const Fate fate = network.send({c.to, c.from, c.serial, run.now(), c.packets++}, kTcpHeaderBytes);
+  if (run.takes_notes()) transport_.note_crossing(run, {c.to, c.from, kTcpHeaderBytes}, fate);
+  sender.acknowledged(run.now() + fate.delay, fragment.sequence, fragment.transmission, sender.cut_so_far());
+  INVARIANT(sender.is_done(), "the lone fragment has arrived");
+  return true;
+}
+
+/// Invariant: a connection with an outstanding packet has a timer, unless that packet is alone and arrives
+/// before any deadline. Each arrival that does not end in acknowledge_at_once() therefore calls this.
+void Lanes::watch_lone_fragment(RunState& run, ConnectionIndex index) {
+  const Connection& c = streams_.connections[index];
+  if (streams_.controls_congestion && c.timer == kNoEvent && c.sends()) look_again(run, index);
 }
 
 Bytes Transport::congestion_window() const {

@@ -1,4 +1,4 @@
-// Notes and records about messages that wait on lanes. Nothing here changes the events of a run.
+// Notes and records about messages that wait on lanes. No event of a run depends on whether it is watched.
 
 #include <algorithm>
 
@@ -110,8 +110,9 @@ void Lanes::note_crossing(const RunState& run, std::uint32_t number, std::pair<N
 EventId Lanes::message_ending_in(std::uint32_t number) const {
   const Segment& segment = streams_.segments[number];
   const Fragment& fragment = segment.fragment;
-  const bool ends_one = segment.kind == Segment::Kind::fragment && fragment.last && !fragment.again &&
-                        std::ranges::contains(streams_.connections[segment.connection].messages, fragment.message);
+  const bool ends_one =
+      segment.kind == Segment::Kind::fragment && fragment.last && !fragment.again &&
+      std::ranges::contains(streams_.connections[segment.connection].messages, fragment.message);
   return ends_one ? streams_.messages[fragment.message].id : kNoEvent;
 }
 
@@ -120,6 +121,7 @@ void Lanes::note_stall(RunState& run, std::uint32_t number, Drop why, FaultId fa
   Connection& c = streams_.connections[segment.connection];
   const Connection::Stall stall{run.now(), why, fault};
   c.last_stall = stall;
+  watch_lone_fragment(run, segment.connection);
   const auto* first = c.state == Connection::State::opening ? c.messages.begin() : c.messages.end();
   if (segment.kind == Segment::Kind::fragment)
     first = is_stream_signal(segment.fragment.message) && c.remote()
@@ -149,8 +151,8 @@ std::vector<BackedOffConnection> Transport::backed_off(NodeId from) const {
   if (own == streams_.of_node.end()) return found;
   for (const ConnectionIndex index : own->second) {
     const Connection& c = streams_.connections[index];
-    if (c.from != from || c.state != Connection::State::open || !c.waits_after_timeout() || !c.flow->sender.is_backed_off() ||
-        !c.last_stall)
+    if (c.from != from || c.state != Connection::State::open || !c.waits_after_timeout() ||
+        !c.flow->sender.is_backed_off() || !c.last_stall)
       continue;
     // No retransmission reaches a former address.
     if (c.to_address != addresses_.own(c.to)) continue;

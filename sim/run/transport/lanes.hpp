@@ -91,7 +91,10 @@ class Lanes {
   StreamMessage take_message(std::uint32_t message);
   void note_fragment(const RunState& run, ConnectionIndex index, const Fragment& fragment);
 
+  // lane_congestion.cpp
   void note_limit(const RunState& run, Connection& c) const;
+  bool acknowledge_at_once(RunState& run, Connection& c, const Fragment& fragment);
+  void watch_lone_fragment(RunState& run, ConnectionIndex index);
 
   // connections.cpp and connection_ends.cpp: opening and ending
 

@@ -32,18 +32,36 @@ std::map<SimTime, SimTime> new_departures(const Network::QueueChange& link) {
   return times;
 }
 
+/// Gives the link's meter the new times of all its packets.
+void note_new_queue(const RunState& run, const Network::QueueChange& link, Bandwidth speed) {
+  causes::Note note{.kind = NoteKind::rebooked, .node = link.from, .which = {.peer = link.to}};
+  run.note(note);
+  note.is_timed = true;
+  for (const Transmitter::Change& packet : link.packets) {
+    if (packet.leaves == kForever) continue;
+    note.waits = packet.starts - run.now();
+    note.lasts = packet.leaves - packet.starts;
+    note.amount = static_cast<std::int64_t>(std::chrono::duration<double>(note.lasts).count() *
+                                            static_cast<double>(speed.bits_per_second) / 8);
+    run.note(note);
+  }
+}
+
 }  // namespace
 
 void Transport::revise_queues(RunState& run, FaultId fault) {
   const std::vector<Network::QueueChange> links = network_.take_queue_changes(run.now());
   if (links.empty()) return;
   std::map<EventId, ChangedPacket> changed;
-  for (const Network::QueueChange& link : links)
+  for (const Network::QueueChange& link : links) {
+    if (run.takes_notes()) note_new_queue(run, link, network_.line_now(link.from, link.to).link.bandwidth);
     for (const Transmitter::Change& packet : link.packets)
       if (packet.arrival != kNoEvent) changed[packet.arrival] = {&link, &packet};
+  }
 
   std::vector<std::pair<Event, ChangedPacket>> packets;
-  // The latest new arrival of each connection on each link. `links` is an array, so its addresses are ordered.
+  // The latest new arrival of each connection on each link. `links` is an array, so its addresses are
+  // ordered.
   std::map<std::pair<const Network::QueueChange*, ConnectionIndex>, SimTime> last_arrivals;
   run.scheduler.revise([&](Event& event) {
     const auto found = changed.find(event.id());
@@ -51,7 +69,8 @@ void Transport::revise_queues(RunState& run, FaultId fault) {
     packets.emplace_back(event, found->second);
     const auto& [link, change] = found->second;
     if (change->leaves == kForever) return false;
-    event.time = change->leaves + std::min(event.time - change->planned, kForever - change->leaves - Duration{1});
+    event.time =
+        change->leaves + std::min(event.time - change->planned, kForever - change->leaves - Duration{1});
     if (const auto segment = segment_of(event, transits_)) {
       SimTime& last = last_arrivals[{link, streams_.segments[*segment].connection}];
       event.time = last = std::max(last, event.time);

@@ -58,7 +58,8 @@ void Lanes::send(RunState& run, Above above, const PacketKey& key, Lane lane, st
   c.flow->sender.add(message, streams_.messages[message].bytes, owner);
   pump(run, index);
   note_sending(run, index, message, stall_of(streams_.connections[index]));
-  if (lane != kLargeLane && !has_room(streams_.connections[index], told.layer)) wait_for_room(above, index, told.layer);
+  if (lane != kLargeLane && !has_room(streams_.connections[index], told.layer))
+    wait_for_room(above, index, told.layer);
 }
 
 /// Hands a packet of a connection to the network, from one of its ends to the other.
@@ -118,6 +119,7 @@ void Lanes::pump(RunState& run, ConnectionIndex index) {
   settings.fragment = c.fragment;
   settings.waits_after_timeout = c.waits_after_timeout();
   const SimTime now = run.scheduler.now();
+  bool arrives_soon = false;
   while (c.sends()) {
     const auto fragment = c.flow->sender.next(now, settings);
     if (!fragment) break;
@@ -129,9 +131,13 @@ void Lanes::pump(RunState& run, ConnectionIndex index) {
         run, index, {.kind = Segment::Kind::fragment, .from = from, .fragment = *fragment}, fragment->bytes);
     const bool holds = fate.queued && transport_.network().last_turn().accepted;
     c.flow->sender.handed(holds ? now + transport_.network().last_turn().sojourn() : now);
+    arrives_soon = fate.drop == Drop::none && !fate.queued && fate.delay < kTimeoutBounds.least;
   }
   if (streams_.controls_congestion && run.takes_notes()) note_limit(run, c);
-  look_again(run, index);
+  // See watch_lone_fragment().
+  if (!arrives_soon || !streams_.controls_congestion || c.remote() || transport_.is_routed() ||
+      !c.flow->sender.has_lone_fragment())
+    look_again(run, index);
 }
 
 /// Sees to it that the connection is looked at when its window opens and when its deadline comes. A timer
@@ -149,7 +155,8 @@ void Lanes::look_again(RunState& run, ConnectionIndex index) {
   }
   if (!c.sends() || c.flow->wake != kNoEvent) return;
   if (const auto wakes = c.flow->sender.wakes_at())
-    c.flow->wake = run.scheduler.schedule(std::max(*wakes, run.now()), pack(EventKind::stream_wake, 0, kNoLayer), c.from, index);
+    c.flow->wake = run.scheduler.schedule(std::max(*wakes, run.now()),
+                                          pack(EventKind::stream_wake, 0, kNoLayer), c.from, index);
 }
 
 /// Empty for a plain lane, which only has `give_up`.
@@ -333,19 +340,22 @@ void Lanes::take_fragment(RunState& run, Above above, NodeId node, const Segment
   const ConnectionIndex index = segment.connection;
   if (!streams_.connections[index].known) {
     transmit(run, index, {.kind = Segment::Kind::reset, .from = node}, kHeaderBytes);
-    return;
+    return watch_lone_fragment(run, index);
   }
-  if (!greet(run, above, index)) return;
+  if (!greet(run, above, index)) return watch_lone_fragment(run, index);
   if (streams_.controls_congestion && run.takes_notes())
     note_early(run, streams_.connections[index], segment.fragment, streams_.messages);
   std::vector<std::uint32_t> completed = std::exchange(streams_.spare_list, {});
   streams_.connections[index].flow->receiver.receive(segment.fragment, completed);
-  transmit(run, index,
-           {.kind = Segment::Kind::acknowledge,
-            .from = node,
-            .expected = streams_.connections[index].flow->receiver.expected(),
-            .fragment = segment.fragment},
-           kHeaderBytes);
+  if (!acknowledge_at_once(run, streams_.connections[index], segment.fragment)) {
+    transmit(run, index,
+             {.kind = Segment::Kind::acknowledge,
+              .from = node,
+              .expected = streams_.connections[index].flow->receiver.expected(),
+              .fragment = segment.fragment},
+             kHeaderBytes);
+    watch_lone_fragment(run, index);
+  }
   for (std::uint32_t message : completed) {
     if (message == kFollowingMessage) message = streams_.connections[index].messages.front();
     if (streams_.connections[index].remote()) transport_.remoting().on_received(run, index, message);
@@ -393,6 +403,7 @@ void Lanes::lose_segment(RunState& run, std::uint32_t number, NodeId to, FaultId
   const Connection& way = streams_.connections[streams_.segments[number].connection];
   if (is_rejected && !way.remote() && streams_.segments[number].from == way.from) {
     ++run.effect_of(fault).segments;
+    watch_lone_fragment(run, streams_.segments[number].connection);
   } else {
     note_stall(run, number, why, fault);
     if (fault != kNoFault) count_delay(run, number, fault);

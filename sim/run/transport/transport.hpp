@@ -122,8 +122,8 @@ class Transport final : public Vicinity {
   std::vector<BackedOffConnection> backed_off(NodeId from) const;
   /// Releases the packets that the fault held. Another cut or hold may stop them again.
   void let_go(RunState& run, FaultId fault);
-  /// Drops the packets that a dead host has not sent, and moves those whose link has a new speed. `fault` gets
-  /// the blame for the drops. O(1) if there are none, otherwise O(n log n) in the pending events.
+  /// Drops the packets that a dead host has not sent, and moves those whose link has a new speed. `fault`
+  /// gets the blame for the drops. O(1) if there are none, otherwise O(n log n) in the pending events.
   void revise_queues(RunState& run, FaultId fault);
   /// Updates the routes after a change of links or nodes, as soon as the routers have noticed it.
   void follow_changes(RunState& run);

@@ -109,11 +109,11 @@ std::vector<NodeSet> hosts_hit_by(const CatalogueEntry& entry, const Cluster& cl
 }
 
 /// By kHostPlaceholders. The last four exist only if the fault hits the primary.
-std::vector<std::string> node_sets_for(const NodeSet& hit, const Cluster& cluster) {
+std::vector<std::string> node_sets_for(const NodeSet& hit, NodeId primary, const Cluster& cluster) {
   enum : std::uint8_t { kHit, kRest, kServer, kAgent, kNext, kReplicas, kArbiters, kMajority };
   std::vector<std::string> texts(std::size(kHostPlaceholders));
   const auto add = [&](std::size_t set, const std::string& name) {
-    if (set < kNext || contains(hit, kPrimaryHost)) texts[set] += (texts[set].empty() ? "" : ", ") + name;
+    if (set < kNext || contains(hit, primary)) texts[set] += (texts[set].empty() ? "" : ", ") + name;
   };
   for (const NodeId host : hosts_of(cluster))
     add(contains(hit, host) ? kHit : kRest, "host " + host_name(host));
@@ -135,6 +135,25 @@ std::vector<std::string> node_sets_for(const NodeSet& hit, const Cluster& cluste
   return texts;
 }
 
+Placement host_placement(std::string name, const NodeSet& hit, NodeId primary, const Cluster& cluster) {
+  Placement one{std::move(name), 1, primary, {}, node_sets_for(hit, primary, cluster)};
+  one.sets.front() = set_intersection(hit, cluster.model.everybody());
+  one.sets.back() = {NodeId{static_cast<std::uint32_t>(cluster.size())}};
+  return one;
+}
+
+/// Whether it has nodes for each placeholder of the fault.
+bool has_all_sets(const CatalogueEntry& entry, const Placement& placement) {
+  for (std::size_t p = 0; p < placement.texts.size(); ++p)
+    if (placement.texts[p].empty() && names_set(entry, kHostPlaceholders[p])) return false;
+  return true;
+}
+
+std::ptrdiff_t arbiters_among(const NodeSet& hosts, const Cluster& cluster) {
+  return std::ranges::count_if(cluster.arbiters,
+                               [&](const Arbiter& one) { return contains(hosts, one.host); });
+}
+
 /// A report counts kShortestOutage without a confirmed write as an outage, so the calm probe must write more
 /// often. The margin leaves time for the write itself.
 constexpr Duration kProbeMargin = std::chrono::milliseconds{150};
@@ -152,18 +171,19 @@ bool has_step_with(const CatalogueEntry& entry, std::string_view key) {
 /// Whether the fault ends the primary's agent, and nothing else.
 bool leaves_primary_unmanaged(const CatalogueEntry& entry, const Placement& placement) {
   const Json* const crashed = entry.steps.size() == 1 ? entry.steps.front().find("crash") : nullptr;
-  return crashed != nullptr && *crashed == Json("{agent}") && contains(placement.sets.front(), kPrimaryHost);
+  return crashed != nullptr && *crashed == Json("{agent}") &&
+         contains(placement.sets.front(), placement.oldest);
 }
 
 /// A replica can still follow the old primary for some milliseconds after a promotion. A busy application
 /// always writes in that time, but the clients of a study rarely do.
-Json write_at_promotion(const Cluster& cluster) {
+Json write_at_promotion(NodeId primary, const Cluster& cluster) {
   constexpr std::int64_t kUnusedValue = 1'000'000'000;
   return {{"name", "late-write"},
           {"title", {{"en", "a late write"}, {"es", "una escritura tardía"}}},
           {"after", "promote"},
           {"do", "register-client.put"},
-          {"on", "client-" + server_on(kPrimaryHost, cluster)},
+          {"on", "client-" + server_on(primary, cluster)},
           {"key", 0},
           {"value", kUnusedValue}};
 }
@@ -215,22 +235,24 @@ std::vector<Placement> Database::placements(const CatalogueEntry& entry, const C
   std::vector<Placement> all;
   double sum = 0;
   for (const NodeSet& hit : hosts_hit_by(entry, cluster)) {
-    Placement one{contains(hit, kPrimaryHost) ? "primary" : host_name(hit.front()),
-                  1,
-                  kPrimaryHost,
-                  {},
-                  node_sets_for(hit, cluster)};
-    one.sets.front() = set_intersection(hit, cluster.model.everybody());
-    one.sets.back() = {NodeId{static_cast<std::uint32_t>(cluster.size())}};
-    bool fits = true;
-    for (std::size_t p = 0; p < one.texts.size(); ++p)
-      fits = fits && (!one.texts[p].empty() || !names_set(entry, kHostPlaceholders[p]));
-    if (!fits) continue;
+    Placement one = host_placement(contains(hit, kPrimaryHost) ? "primary" : host_name(hit.front()), hit,
+                                   kPrimaryHost, cluster);
+    if (!has_all_sets(entry, one)) continue;
     ++sum;
     if (all.size() < 3 || entry.fault.must_survive) all.push_back(std::move(one));
     else ++all.back().share;
   }
   for (Placement& one : all) one.share /= sum;
+  // Any failover can move the primary to a host whose loss takes more arbiters along.
+  for (const NodeSet& hit :
+       entry.fault.must_survive ? hosts_hit_by(entry, cluster) : std::vector<NodeSet>{}) {
+    if (all.empty() || hit.front().index() >= cluster.size() || contains(hit, kPrimaryHost) ||
+        arbiters_among(hit, cluster) <= arbiters_among(hosts_hit_by(entry, cluster).front(), cluster))
+      continue;
+    Placement moved = host_placement("primary-on-" + host_name(hit.front()), hit, hit.front(), cluster);
+    moved.share = 0;
+    if (has_all_sets(entry, moved)) all.push_back(std::move(moved));
+  }
   // The failover takes longest if etcd loses its leader too.
   const auto beside = std::ranges::find(cluster.arbiters, kPrimaryHost, &Arbiter::host);
   if (entry.fault.must_survive && cluster.system == kPostgres && !all.empty() &&
@@ -253,7 +275,10 @@ HealthyCluster Database::healthy(const CatalogueEntry& entry, const Cluster& clu
     parts.nodes.add(name, {{"zone", site_name(host, cluster)}, {"host", host_name(host)}, {"stack", stack}});
   };
   if (!is_redis) parts.params.add(kManagerParam, cluster.system == kRepmgr ? "repmgr" : "patroni");
-  for (const NodeId host : cluster.model.everybody()) {
+  // The first server of the file starts as the primary.
+  std::vector<NodeId> servers = cluster.model.everybody();
+  std::ranges::rotate(servers, std::ranges::find(servers, placement.oldest));
+  for (const NodeId host : servers) {
     const std::string& server = server_on(host, cluster);
     add(server, host,
         one_layer("primary-replica", is_redis ? Json{{"engine", "redis"}, {"connect-timeout", "60s"}}
@@ -271,13 +296,13 @@ HealthyCluster Database::healthy(const CatalogueEntry& entry, const Cluster& clu
   parts.nodes.add(
       "probe",
       {{"stack", one_layer("register-client", {{"probe", true},
-                                               {"first", server_on(kPrimaryHost, cluster)},
+                                               {"first", server_on(placement.oldest, cluster)},
                                                {"rate", "8/s"},
                                                {"calm-interval", config::time_value(kProbeCalmInterval)},
                                                {"write-share", 1},
                                                {"retries", 0}})}});
   if (cluster.system == kPostgres && leaves_primary_unmanaged(entry, placement))
-    parts.timeline.push(write_at_promotion(cluster));
+    parts.timeline.push(write_at_promotion(placement.oldest, cluster));
   const Duration loss = cluster.may_lose.value_or(Duration{0});
   parts.expectations.push(
       {{"name", "kept"},
