@@ -33,6 +33,16 @@ std::optional<Associations::OfGroup> remoting_of(const Group& group, std::uint64
   return {};
 }
 
+/// The unsent messages that the kernel's send buffer has not taken. Requires a connection that sends.
+std::size_t unsent_beyond_socket(const Connection& c) {
+  // SO_SNDBUF of a new Linux connection with an MTU of 1500, and an estimate of Artery's envelope.
+  constexpr std::int64_t kSocketBuffer = 69'120, kEnvelope = 100;
+  const StreamSender& sender = c.flow->sender;
+  if (sender.unsent() == 0 || c.messages.empty()) return 0;
+  const std::int64_t each = sender.backlog() / std::ssize(c.messages) + kEnvelope;
+  return sender.unsent() - std::min(sender.unsent(), static_cast<std::size_t>(kSocketBuffer / each));
+}
+
 }  // namespace
 
 Associations::Associations(const Blueprint& blueprint) {
@@ -93,7 +103,7 @@ void Remoting::enqueue(RunState& run, RemoteStreamId id, std::uint32_t message) 
   Connection& c = streams_.connections[index];
   const RemotingSettings& limits = settings(c.from);
   Lanes lanes = transport_.lanes();
-  if (c.remote()->waiting + (c.sends() ? c.flow->sender.unsent() : 0) >=
+  if (c.remote()->waiting + (c.sends() ? unsent_beyond_socket(c) : 0) >=
       (is_control(id) ? limits.outbound_control_queue_size : limits.outbound_message_queue_size)) {
     const StreamMessage t = streams_.messages.take(message);
     const auto stall = lanes.stall_of(c);
