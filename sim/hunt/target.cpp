@@ -184,16 +184,11 @@ Json written_expectation(std::size_t position, const Scenario& scenario, const J
   return Json::object().add("name", spec.name).add(is_checker ? "finally" : "never", spec.claim.text);
 }
 
-/// Also true if the file states the invariant itself.
-bool names_invariant(const ExpectationSpec& spec, const Blueprint& blueprint) {
-  return std::ranges::any_of(blueprint.protocols,
-                             [&](const auto& protocol) { return has_name(protocol->invariants, spec.name); });
-}
-
 /// An invariant needs no calm before or after the faults.
 void widen_for_invariants(Bounds& bounds, const Blueprint& blueprint) {
-  if (!std::ranges::all_of(blueprint.scenario.expectations,
-                           [&](const ExpectationSpec& spec) { return names_invariant(spec, blueprint); }))
+  if (!std::ranges::all_of(blueprint.scenario.expectations, [&](const ExpectationSpec& spec) {
+        return declaring_layer(spec, blueprint) != kNoLayer;
+      }))
     return;
   bounds.earliest = std::min(bounds.earliest, rounded_down(blueprint.scenario.length / 10, bounds.grain));
   bounds.latest = blueprint.scenario.length;
@@ -303,7 +298,8 @@ std::optional<Quarry> read_quarry(const Json& root, const std::string& file, con
   Json expectation, several = Json::array();
   if (!found && (to_break == kAllExpectations || to_break == kAllInvariants)) {
     for (std::size_t e = 0; e < stated.size(); ++e) {
-      if (!stated[e].fails.empty() || (to_break == kAllInvariants && !names_invariant(stated[e], *whole)))
+      if (!stated[e].fails.empty() ||
+          (to_break == kAllInvariants && declaring_layer(stated[e], *whole) == kNoLayer))
         continue;
       quarry.numbers.push_back(e + 1);
       several.push(written_expectation(e, whole->scenario, effective->tree));

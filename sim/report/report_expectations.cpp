@@ -16,6 +16,7 @@
 #include "sim/run/setup/field_text.hpp"
 #include "sim/run/setup/supporting.hpp"
 #include "sim/run/simulation.hpp"
+#include "sim/run/untested.hpp"
 #include "sim/scenario/mistakes.hpp"
 #include "sim/words/fault_text.hpp"
 #include "sim/words/words.hpp"
@@ -47,8 +48,8 @@ constexpr Text kMistakeFewMarks{"not tested: some node never set the mark \"{}\"
                                 "sin probar: algún nodo no llegó a poner la marca \"{}\""};
 
 UserText idle_invariant_text(const ExpectationSpec& spec, const Blueprint& blueprint) {
-  const Invariant& invariant =
-      *std::ranges::find(blueprint.protocols[spec.instance.index()]->invariants, spec.name, &Invariant::name);
+  const Invariant& invariant = *std::ranges::find(
+      blueprint.protocols[declaring_layer(spec, blueprint).index()]->invariants, spec.name, &Invariant::name);
   return say(invariant.needs_all_nodes ? kMistakeFewMarks : kMistakeNoMark, invariant.tested_by);
 }
 

@@ -149,7 +149,9 @@ class UntestedPasses {
     for (std::size_t e = 0; e < std::min(judgements.size(), scenario_.expectations.size()); ++e) {
       const ExpectationSpec& spec = scenario_.expectations[e];
       if (judgements[e].verdict != Verdict::held || spec.is_option) continue;
-      if (const auto one = spec.is_invariant ? of_invariant(e) : of_expectation(e)) found.push_back(*one);
+      auto one = of_invariant(e);
+      if (!one && !spec.is_invariant) one = of_expectation(e);
+      if (one) found.push_back(*one);
     }
     return found;
   }
@@ -160,9 +162,10 @@ class UntestedPasses {
 
   std::optional<Untested> of_invariant(std::size_t e) const {
     const ExpectationSpec& spec = scenario_.expectations[e];
-    if (spec.instance == kNoLayer || is_meant(Mistake::idle_invariant)) return {};
+    const LayerId layer = declaring_layer(spec, blueprint_);
+    if (layer == kNoLayer || is_meant(Mistake::idle_invariant)) return {};
     const Vocabulary& vocabulary = *blueprint_.expectations->vocabulary;
-    const ProtocolInstance& instance = vocabulary.instance_of(spec.instance);
+    const ProtocolInstance& instance = vocabulary.instance_of(layer);
     const Invariant& invariant =
         *std::ranges::find(instance.protocol->invariants, spec.name, &Invariant::name);
     if (invariant.tested_by.empty()) return {};
@@ -237,6 +240,14 @@ class UntestedPasses {
 };
 
 }  // namespace
+
+LayerId declaring_layer(const ExpectationSpec& spec, const Blueprint& blueprint) {
+  if (spec.is_invariant) return spec.instance;
+  for (std::size_t layer = 0; layer < blueprint.protocols.size(); ++layer)
+    if (has_name(blueprint.protocols[layer]->invariants, spec.name))
+      return LayerId{static_cast<std::uint16_t>(layer)};
+  return kNoLayer;
+}
 
 std::vector<Untested> untested_passes(const Simulation& simulation) {
   return UntestedPasses(simulation).all();

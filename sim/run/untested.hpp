@@ -18,6 +18,10 @@ struct Untested {
 /// reached its end.
 std::vector<Untested> untested_passes(const Simulation& simulation);
 
+/// The layer that declares the expectation as an invariant, also if the file restates it by its name, as a
+/// hunt does. Otherwise kNoLayer.
+LayerId declaring_layer(const ExpectationSpec& spec, const Blueprint& blueprint);
+
 /// The positions of the link rules that carried no message, unless the scenario means that.
 std::vector<std::size_t> idle_link_rules(const Simulation& simulation);
 

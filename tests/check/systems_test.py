@@ -171,6 +171,8 @@ FAMILIES = [
     actors,
     shards,
 ]
+# The families that have clients, with the name of their history.
+HISTORIES = dict.fromkeys([raft, backup, quorum, redis, postgres, shards], "register") | {balancer: "request"}
 
 
 def scenario(*systems, commands_at="1s"):
@@ -322,12 +324,16 @@ class Systems(unittest.TestCase):
     def test_compare_recommends_no_row_that_misses_what_another_meets(self):
         draw = random.Random(2)
         recommendations = 0
-        for family in [raft, backup, quorum, redis, postgres, shards, balancer] * 2:
+        for family in FAMILIES:
             system = family("a")
             tree = scenario(system) | {"params": {"delay": "1ms"}, "network": {"delay": "$delay"}, "seed": draw.randrange(1000)}
-            history = "request" if family is balancer else "register"
             tree["timeline"].append({"at": "8s", "pause": next(iter(system.nodes)) + "1", "for": f"{draw.randint(50, 900)}ms"})
-            tree["expect"] = [{"name": "fast", "finally": f"p50({history}.latency) < {draw.choice([30, 150, 500])}ms"}]
+            if family in HISTORIES:
+                tree["expect"] = [{"finally": f"p50({HISTORIES[family]}.latency) < {draw.choice([30, 150, 500])}ms"}]
+            elif system.holds:
+                tree["expect"] = [{"eventually": system.holds, "by": f"{draw.choice([1030, 1150, 1500, 9000])}ms"}]
+            else:
+                tree["expect"] = [{"finally": "messages.sent > 0"}, {"finally": f"messages.in-flight < {draw.randint(1, 4)}"}]
             delays = [f"{delay}ms" for delay in draw.sample([1, 5, 40, 120, 300], 3)]
             flags = ["--over", "delay=" + ",".join(delays), "--seeds", "1..3", *draw.choice([[], ["--minimize", "delay"]])]
             with self.subTest(scenario=json.dumps(tree), flags=flags):
@@ -345,24 +351,36 @@ class Systems(unittest.TestCase):
 
     def test_no_command_passes_a_history_without_a_success(self):
         draw = random.Random(1)
-        for family in [raft, backup, quorum, redis, shards] * 2:
+        for family, other in zip(itertools.cycle(HISTORIES), draw.sample(FAMILIES, len(FAMILIES))):
             system = family("a")
-            tree = scenario(system, draw.choice(FAMILIES)("b"))
-            servers, client = next(iter(system.nodes)), list(system.nodes)[-1]
+            tree = scenario(system, other("b"))
+            *servers, client = system.nodes
             tree["seed"] = draw.randrange(1000)
-            tree["timeline"].append({"at": "0s", **draw.choice([{"cut": f"{client} - {servers}"}, {"crash": servers}])})
-            tree["expect"] = [{"finally": "register.linearizable"}]
-            tree["params"] = {"delay": "1ms"}
-            tree["network"] = {"delay": "$delay"}
-            if sum("register-client" in json.dumps(group) for group in tree["nodes"].values()) > 1:
-                tree["expect"] = [{"finally": "register.linearizable-in-s0"}]
+            faults = [{"cut": f"{client} - {', '.join(servers)}"}, {"crash": ", ".join(servers)}]
+            tree["timeline"].append({"at": "0s", **draw.choice(faults)})
+            check = "p99(request.latency) < 1h" if family is balancer else "register.linearizable"
+            if family is not balancer and HISTORIES.get(other) == "register":
+                check += "-in-s0"
             with self.subTest(scenario=json.dumps(tree)):
-                self.assertEqual(self.netsplit(tree, "run").returncode, 1)
-                self.assertEqual(self.netsplit(tree, "run", "-q").returncode, 1)
-                self.assertEqual(self.netsplit(tree, "check").returncode, 1)
-                compared = self.netsplit(tree, "compare", "--over", "delay=1ms,2ms", "--seeds", "1..2")
-                self.assertEqual(compared.returncode, 1, compared.stdout)
-                self.assertEqual(self.netsplit(tree, "hunt", "--break", "1", "--runs", "3").returncode, 2)
+                self.assert_no_command_passes(tree | {"expect": [{"finally": check}]})
+
+    def test_no_command_passes_a_protocol_that_got_no_command(self):
+        for family in FAMILIES:
+            tree = scenario(family("a")) | {"timeline": [], "expect": []}
+            # clock-sync polls without a command.
+            if family is not clocks and family("a").commands and self.report(tree)["expectations"]:
+                with self.subTest(family=family.__name__):
+                    self.assert_no_command_passes(tree)
+
+    def assert_no_command_passes(self, tree):
+        tree = tree | {"params": {"delay": "1ms"}, "network": {"delay": "$delay"}}
+        self.assertEqual(self.netsplit(tree, "run").returncode, 1)
+        self.assertEqual(self.netsplit(tree, "run", "-q").returncode, 1)
+        self.assertEqual(self.netsplit(tree, "check").returncode, 1)
+        compared = self.netsplit(tree, "compare", "--over", "delay=1ms,2ms", "--seeds", "1..2")
+        self.assertTrue(compared.returncode == 1 or compared.stdout.count(" 0/2 ") == 2, compared.stdout)
+        # With 0, the hunt has found a failure.
+        self.assertIn(self.netsplit(tree, "hunt", "--break", "1", "--runs", "3").returncode, (0, 2))
 
 
 if __name__ == "__main__":
