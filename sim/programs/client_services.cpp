@@ -8,6 +8,7 @@
 #include "sim/protocols/bank/messages.hpp"
 #include "sim/protocols/services/configurations.hpp"
 #include "sim/protocols/services/register.hpp"
+#include "sim/protocols/services/request_connections.hpp"
 #include "sim/protocols/services/serving.hpp"
 
 namespace netsplit::programs {
@@ -51,6 +52,8 @@ template <class T>
 Line member_line(const T& member) {
   if constexpr (std::is_same_v<T, OperationId>) return member.value;
   else if constexpr (std::is_same_v<T, Money>) return member.micro_usd;
+  // A number that names its connection has its highest bit set, and Java has only signed integers.
+  else if constexpr (std::is_same_v<T, std::uint64_t>) return static_cast<std::int64_t>(member);
   else return member;
 }
 
@@ -101,9 +104,13 @@ Effect stored_reply(const Line& body, const FindNode& find, Effects& out) {
     if (!value) reject(kReplyValue, M::name, key, excerpt(body[key].dump()));
     member = *value;
   });
+  Lane lane;
+  if constexpr (std::is_same_v<M, serving::Reply>) lane = serving::lane_of(reply.number);
   return {.kind = Effect::Kind::send,
           .body = out.store(reply),
-          .a = static_cast<std::int64_t>(wire_bytes(reply))};
+          .a = static_cast<std::int64_t>(wire_bytes(reply)),
+          .b = static_cast<std::int64_t>(lane.second_word()),
+          .about = lane.none() ? About{} : About{lane.first_word()}};
 }
 
 /// The declared fields of a message lack its operation, by which a program recognises a repetition.

@@ -7,16 +7,18 @@
 namespace netsplit::serving {
 namespace {
 
-// A ticket has a tag of 12 bits, the low 24 bits of the client's number, and a lane number of 28 bits. The
-// lane number is twice the slot, plus one bit that keeps apart two nodes that call each other.
+// From the highest bit down, a ticket has a tag of 12 bits, a lane number of 28 bits, and the low 24 bits of
+// the client's number. The lane number is twice the slot, plus one bit that keeps apart two nodes that call
+// each other.
 constexpr std::uint64_t kTicketTag = 0xfc7;
-constexpr int kTagShift = 52, kLaneBits = 28;
-constexpr std::uint64_t kSerialMask = (1U << (kTagShift - kLaneBits)) - 1;
+constexpr int kTagShift = 52, kSerialBits = 24;
+constexpr std::uint64_t kSerialMask = (1U << kSerialBits) - 1,
+                        kLaneMask = (1U << (kTagShift - kSerialBits)) - 1;
 constexpr std::string_view kHttpPrefix = "http";
 
 bool is_ticket(std::uint64_t number) { return number >> kTagShift == kTicketTag; }
 std::uint32_t lane_in_ticket(std::uint64_t ticket) {
-  return static_cast<std::uint32_t>(ticket % (1U << kLaneBits));
+  return static_cast<std::uint32_t>(ticket >> kSerialBits & kLaneMask);
 }
 
 }  // namespace
@@ -39,7 +41,7 @@ const RequestConnections::Slot& RequestConnections::occupy(Ends ends, std::vecto
   if (slot.is_new) slot.lane = numbered_lane(kHttpPrefix, lane);
   slot.target = ends.target;
   slot.number = number;
-  slot.ticket = kTicketTag << kTagShift | (number & kSerialMask) << kLaneBits | lane;
+  slot.ticket = kTicketTag << kTagShift | std::uint64_t{lane} << kSerialBits | (number & kSerialMask);
   return slot;
 }
 
