@@ -20,6 +20,9 @@ constexpr Text kAutohealOpen{"An autoheal has begun, and no line shows its end."
 constexpr Text kPausedInMinority{
     "RabbitMQ has paused on {}, and resumes by itself when a majority is in reach. Repair the network.",
     "RabbitMQ está en pausa en {}, y se reanuda por sí solo cuando alcanza a una mayoría. Repare la red."};
+constexpr Text kApplicationStopped{
+    "RabbitMQ has stopped on {}, although no connection was lost. If that came from rabbitmqctl stop_app, run start_app.",
+    "RabbitMQ se ha detenido en {}, aunque no se perdió ninguna conexión. Si se debe a rabbitmqctl stop_app, ejecute start_app."};
 constexpr Text kRepairForRabbit{
     "Repair the fault, and then check rabbitmqctl cluster_status on each node.",
     "Repare el fallo, y después consulte rabbitmqctl cluster_status en cada nodo."};
@@ -67,6 +70,8 @@ class LinkTracker {
   std::vector<UserText> notes_on(const EndState& state) const {
     std::vector<UserText> notes;
     if (!paused_.empty()) notes.push_back(say(kPausedInMinority, logs::nodes_text(paused_, names_in(logs_))));
+    if (const NodeSet stopped = set_difference(without_application_, paused_); !stopped.empty())
+      notes.push_back(say(kApplicationStopped, logs::nodes_text(stopped, names_in(logs_))));
     if (is_healing_ && !apart_.empty()) notes.push_back(say(kAutohealOpen));
     if (state.may_have_merged) notes.push_back(say(kReunionUnlogged));
     else if (!state.is_split() && state.suspicions.empty()) return notes;
@@ -75,7 +80,17 @@ class LinkTracker {
     return notes;
   }
 
+  /// A lost connection also takes the application along, and explains its absence better.
+  void follow_application(const logs::Event& event) {
+    for (const NodeId peer : event.peers)
+      if (event.kind == Kind::application_down && !is_lost(event.node, peer))
+        insert(without_application_, peer);
+      else if (event.kind == Kind::application_up || logs::is_lost_connection(event.kind))
+        erase(without_application_, peer);
+  }
+
   void follow(const logs::Event& event) {
+    follow_application(event);
     if (logs::is_beside_cluster(event.kind)) return;
     insert(nodes_, event.node);
     nodes_ = set_union(nodes_, event.peers);
@@ -184,6 +199,7 @@ class LinkTracker {
   double until_;
   /// All that a line names, and those on which RabbitMQ waits for a majority.
   NodeSet nodes_, paused_;
+  NodeSet without_application_;
   /// The connections whose last line is a loss, with the time of that loss.
   std::map<NodePair, double> lost_;
   std::optional<double> first_loss_;

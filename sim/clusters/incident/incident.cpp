@@ -56,6 +56,12 @@ NodeSet members_of(const logs::Logs& logs, const Period& period) {
                               Kind::downs}))
       for (const NodeId peer : event.peers) members.erase(peer);
   }
+  // After a lasting split, an incident concerns only the clusters that its lines name.
+  if (const EndState before = end_state(logs, {}, period.from - 1);
+      before.is_split() && !before.may_have_merged)
+    for (const RunningCluster& cluster : before.clusters)
+      if (std::ranges::none_of(cluster.members, [&](NodeId node) { return listed.contains(node); }))
+        for (const NodeId node : cluster.members) members.erase(node);
   if (!has_list) listed.merge(members);
   return {listed.begin(), listed.end()};
 }

@@ -75,6 +75,8 @@ enum class Kind : std::uint8_t {
   minority,
   autoheal,
   autoheal_ends,
+  application_down,
+  application_up,
 
   // libcluster
   drops,
@@ -93,7 +95,8 @@ constexpr bool is_of_sharding(Kind kind) { return kind >= Kind::shards_wait && k
 /// Lines of the transport can be about any address, such as a client's. Those of sharding name no member.
 constexpr bool is_beside_cluster(Kind kind) {
   return is_of_sharding(kind) || kind == Kind::link_fails || kind == Kind::refused || kind == Kind::reset ||
-         kind == Kind::quarantines || kind == Kind::near_miss || kind == Kind::cannot_connect;
+         kind == Kind::quarantines || kind == Kind::near_miss || kind == Kind::cannot_connect ||
+         kind == Kind::application_down || kind == Kind::application_up;
 }
 /// Only a resolver writes such a line.
 constexpr bool is_of_resolver(Kind kind) { return kind >= Kind::resolver_starts && kind <= Kind::lease_lost; }

@@ -102,7 +102,7 @@ constexpr Message kMessages[] = {{"Marking exiting node", Kind::exiting_unreacha
                                  {"disconnected from :", Kind::drops, Peers::next},
                                  {"unable to connect to :", Kind::cannot_connect, Peers::next},
                                  {"connected to :", Kind::node_up, Peers::next},
-                                 {"rabbit on node", {}},
+                                 {"rabbit on node", Kind::application_down, Peers::next},
                                  {"node rabbit", Kind::node_down, Peers::next},
                                  {"node 'rabbit", Kind::node_down, Peers::next},
                                  {"down: disconnect", Kind::node_down, Peers::previous},
@@ -351,9 +351,10 @@ std::optional<Event> MessageReader::read(std::string_view line, const KeyWords& 
   if (peers.empty() && message.peers != Peers::none && message.peers != Peers::next_if_any) return {};
   if (message.peers == Peers::previous) peers.erase(peers.begin(), peers.end() - 1);
   for (const Mention& peer : peers) insert(event.peers, peer.node);
-  if (event.kind == Kind::node_down && message.peers == Peers::next) {
+  if ((event.kind == Kind::node_down || event.kind == Kind::application_down) &&
+      message.peers == Peers::next) {
     const std::string state = kebab_word(lower_case(behind(peers.front().rest, " ")));
-    if (state == "up") event.kind = Kind::node_up;
+    if (state == "up") event.kind = event.kind == Kind::node_down ? Kind::node_up : Kind::application_up;
     else if (state != "down") return {};
   }
   event.is_while_running = event.kind == Kind::partitioned && line.substr(0, words.at).ends_with("running");
