@@ -69,19 +69,30 @@ bool DurationStudy::shortens(const Suspect& suspect) const {
   return is_second_run_ ? saved >= Duration{0} : 3 * saved >= before.time && 2 * in_all >= saved;
 }
 
+/// Whether the run with the lowered setting takes longer, or has lost the part.
+bool DurationStudy::upsets(const Suspect& suspect) const {
+  const auto other = causes::divide_time(playing_->simulation(), playing_->story(), expectation_);
+  return other &&
+         (other->until - other->from > time_->until - time_->from ||
+          !std::ranges::contains(other->parts, time_->parts[suspect.part].key, &causes::DurationPart::key));
+}
+
 bool DurationStudy::play(const std::function<bool()>& keep_going) {
   while (next_ < suspects_.size()) {
     Suspect& suspect = suspects_[next_];
-    bool passes = false;
+    bool passes = false, is_upset = false;
+    const std::int64_t quarters = 1 + (is_gentle_ ? 1 : 0) + (is_second_run_ ? 1 : 0);
     try {
       if (const auto change = playing_ ? std::nullopt
                                        : suspect.parameter.with_number(std::max<std::int64_t>(
-                                             1, suspect.start / (is_second_run_ ? 2 : 4))))
+                                             1, quarters == 3 ? suspect.start - suspect.start / 4
+                                                              : suspect.start / (4 / quarters))))
         if (auto changed =
                 changed_blueprint(scenario_with(blueprint_, change->sets), blueprint_, blueprint_.seed))
           playing_.emplace(std::move(changed), true, StoryLimits{});
       if (playing_ && !playing_->play(keep_going)) return false;
       passes = playing_ && shortens(suspect);
+      is_upset = playing_ && !passes && quarters == 1 && upsets(suspect);
     } catch (const std::exception&) {
       // A protocol that fails with the new value confirms nothing.
       passes = false;
@@ -89,7 +100,8 @@ bool DurationStudy::play(const std::function<bool()>& keep_going) {
     playing_.reset();
     suspect.is_confirmed = passes && is_second_run_;
     is_second_run_ = passes && !is_second_run_;
-    if (!is_second_run_) ++next_;
+    is_gentle_ = is_upset || (is_gentle_ && is_second_run_);
+    if (!is_second_run_ && !is_upset) ++next_;
   }
   return true;
 }

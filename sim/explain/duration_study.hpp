@@ -41,6 +41,7 @@ class DurationStudy {
   };
   void add_suspects(std::size_t part);
   bool shortens(const Suspect& suspect) const;
+  bool upsets(const Suspect& suspect) const;
   UserText settings_of(std::size_t part) const;
   UserText text_of(std::size_t part) const;
 
@@ -50,6 +51,9 @@ class DurationStudy {
   std::vector<Suspect> suspects_;
   std::size_t next_ = 0;
   bool is_second_run_ = false;
+  /// A quarter of the value has upset the system, as a timeout below its interval does. The two runs then
+  /// use a half and three quarters.
+  bool is_gentle_ = false;
   std::optional<WatchedRun> playing_;
 };
 

@@ -26,7 +26,7 @@ struct FailoverTimes {
 Explanation failover_answer(const FailoverTimes& times) {
   return first_answer(fmt::format(
       R"({{"length": "90s", "nodes": {{"m": {{"names": "a..c", "stack": [
-        {{"phi-accrual": {{"acceptable-heartbeat-pause": "{}s"}}}}, "membership",
+        {{"phi-accrual": {{"acceptable-heartbeat-pause": "{}s", "phase": "lock-step"}}}}, "membership",
         {{"split-brain": {{"stable-after": "{}s"}}}}, {{"singleton": {{"removal-margin": "{}s"}}}}]}}}},
       "timeline": [{{"at": "20s", "crash": "a"}}], "expect": [{{"finally": "no-instance.seconds < {}s"}}]}})",
       times.pause, times.stable_after, times.margin, times.limit));
