@@ -122,7 +122,7 @@ void Load::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
   const auto request = lost ? pending_.find(lost->number) : pending_.end();
   if (request == pending_.end() || request->second.waits) return;
   ctx.disarm(Timer::patience, About{request->first});
-  last_failure_ = {peer, request->second.sent, kNoEvent};
+  last_failure_ = {peer, request->second.sent, kNoEvent, why != ConnectionEnd::timed_out};
   fail(ctx, request, lost->result);
 }
 

@@ -40,6 +40,8 @@ bool LoadBalancer::retry(Ctx& ctx, Forwarded request, Ending ending) {
   const bool is_refused = ending.failure == FailureKind::connect && ending.result == serving::Result::refused;
   const bool has_no_other = config.is_haproxy() && in_.size() == 1;
   if (is_refused && (stays || has_no_other)) {
+    // HAProxy keeps the request on its server's account while it waits.
+    if (place < targets_.size()) ++targets_[place].connections;
     waiting_.emplace(++next_, std::move(request));
     ctx.arm(Timer::retry, turn_around(config), About{next_});
   } else if (stays) {
@@ -56,6 +58,7 @@ void LoadBalancer::retry_after_wait(Ctx& ctx, std::uint64_t id) {
   Forwarded request = std::move(waiting.mapped());
   CHECK(request.retries > 0, "a retry is counted before its wait");
   const std::size_t place = place_of(request.target);
+  if (place < targets_.size()) --targets_[place].connections;
   if (ctx.config().redispatch || place == targets_.size()) forward(ctx, std::move(request));
   else attempt(ctx, std::move(request), place);
 }

@@ -164,7 +164,8 @@ void Service::note_attempt(Ctx& ctx, const OpenCall& call, serving::Result resul
   using Turn = resilience::Lately::Turn;
   const bool has_failed = result != serving::Result::ok;
   if (has_failed)
-    last_failure_ = {call.target, call.sent, call.has_reply ? ctx.cause() : kNoEvent, call.has_reply};
+    last_failure_ = {call.target, call.sent, call.has_reply ? ctx.cause() : kNoEvent,
+                     call.has_reply || call.has_lost_connection};
   const bool is_overload = result == serving::Result::refused && call.has_reply;
   const Turn turn =
       is_overload ? Turn::none : calls_fail_.try_emplace(call.target, 1, 0).first->second.add(has_failed);

@@ -183,8 +183,9 @@ struct Alive {
   static constexpr std::string_view spanish = "confía";
   static constexpr std::string_view ends = "suspect, faulty";
   static constexpr Text says{"{node} considers {peer} alive again", "{node} vuelve a dar a {peer} por vivo"};
-  static constexpr Text because{"{peer} announced that it is alive, with incarnation number {incarnation}",
-                                "{peer} anunció que sigue vivo, con el número de encarnación {incarnation}"};
+  static constexpr Text because{
+      "a sign of life came from {peer}, with incarnation number {incarnation}",
+      "llegó una señal de vida de {peer}, con el número de encarnación {incarnation}"};
   NodeId peer;
   std::uint32_t incarnation = 0;
   static void fields(Fields<Alive>& f) {
