@@ -21,6 +21,8 @@ constexpr Text kLinkSaysNothing{"these links have no setting", "estos enlaces no
 constexpr Text kKindOfLinks{"an object of links, as in {\"a - b\": {\"delay\": \"40ms\"}}",
                             "un objeto de enlaces, como en {\"a - b\": {\"delay\": \"40ms\"}}"};
 
+constexpr Text kWindowNeedsReno{R"(has no effect on the ideal TCP; remove "congestion": "none")",
+                                R"(no tiene efecto en el TCP ideal; quite "congestion": "none")"};
 constexpr Text kMtuBelowTcp{"must exceed the {} bytes of TCP's headers; Ethernet has \"1500B\"",
                             "debe superar los {} bytes de las cabeceras de TCP; Ethernet tiene \"1500B\""};
 
@@ -86,6 +88,8 @@ void read_streams(Reading& reading, const Spot& spot) {
   if (const auto congestion = object.find("congestion"))
     if (const auto word = reading.read_word(*congestion, words_of(KeyKind::congestion)))
       streams.congestion = static_cast<Congestion>(*word);
+  if (const auto window = object.find("receive-window"); window && streams.congestion == Congestion::none)
+    reading.error(*window, say(kWindowNeedsReno));
   if (streams.fragment.count > kLargestFragment)
     reading.error(*object.find("fragment"),
                   say(kReadFragment, shown(to_text(Quantity{Unit::bytes, kLargestFragment}))));

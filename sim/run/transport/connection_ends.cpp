@@ -162,8 +162,13 @@ void Lanes::hang_up(RunState& run, NodeId node) {
   if (found == streams_.of_node.end()) return;
   const std::vector<ConnectionIndex> all = found->second;
   for (const ConnectionIndex index : all) {
-    const Connection& c = streams_.connections[index];
+    Connection& c = streams_.connections[index];
     if (c.state == Connection::State::over) continue;
+    // The parked timers end with the process, but its system still sends.
+    if (c.two_way() && c.from == node && c.sends() && run.nodes.is_paused(node)) {
+      c.timer = c.flow->wake = kNoEvent;
+      look_again(run, index);
+    }
     if (c.two_way() && c.from == node) shut(run, index);
     else if (!c.two_way() && c.to == node && c.known)
       transmit(run, index, {.kind = Segment::Kind::reset, .from = node}, kHeaderBytes);

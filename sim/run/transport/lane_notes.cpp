@@ -36,7 +36,9 @@ std::optional<Connection::Stall> Lanes::stall_of(const Connection& c) const {
                     c.flow->sender.is_done()))
     return {};
   // A single loss only shrinks the congestion window.
-  if (c.sends() && streams_.controls_congestion && is_random_loss(c.last_stall->why)) return {};
+  if (c.sends() && streams_.controls_congestion && is_random_loss(c.last_stall->why) &&
+      !c.flow->sender.is_backed_off())
+    return {};
   // A later cut keeps the connection silent too, even if no retransmission falls into it.
   for (const FaultId cut :
        {transport_.network().cut_of(c.from, c.to), transport_.network().cut_of(c.to, c.from)})

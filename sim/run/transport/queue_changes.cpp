@@ -60,9 +60,8 @@ void Transport::revise_queues(RunState& run, FaultId fault) {
   }
 
   std::vector<std::pair<Event, ChangedPacket>> packets;
-  // The latest new arrival of each connection on each link. `links` is an array, so its addresses are
-  // ordered.
-  std::map<std::pair<const Network::QueueChange*, ConnectionIndex>, SimTime> last_arrivals;
+  // The latest new arrival of each connection on each link, by the link's position.
+  std::map<std::pair<std::size_t, ConnectionIndex>, SimTime> last_arrivals;
   run.scheduler.revise([&](Event& event) {
     const auto found = changed.find(event.id());
     if (found == changed.end()) return true;
@@ -72,7 +71,8 @@ void Transport::revise_queues(RunState& run, FaultId fault) {
     event.time =
         change->leaves + std::min(event.time - change->planned, kForever - change->leaves - Duration{1});
     if (const auto segment = segment_of(event, transits_)) {
-      SimTime& last = last_arrivals[{link, streams_.segments[*segment].connection}];
+      SimTime& last = last_arrivals[{static_cast<std::size_t>(link - links.data()),
+                                     streams_.segments[*segment].connection}];
       event.time = last = std::max(last, event.time);
     }
     return true;
@@ -80,8 +80,8 @@ void Transport::revise_queues(RunState& run, FaultId fault) {
   INVARIANT(packets.size() == changed.size(), "each packet in a transmitter has a pending arrival");
 
   for (const auto& [place, last] : last_arrivals) {
-    const auto& [link, connection] = place;
-    lanes().follow_link(run, connection, {link->from, link->to}, new_departures(*link), last);
+    const Network::QueueChange& link = links[place.first];
+    lanes().follow_link(run, place.second, {link.from, link.to}, new_departures(link), last);
   }
   for (const auto& [arrival, packet] : packets) {
     if (packet.change->leaves != kForever) note_new_departure(run, arrival, *packet.link, *packet.change);
@@ -98,7 +98,7 @@ void Transport::note_new_departure(RunState& run, const Event& arrival, const Ne
   if (segment) message = lanes().message_ending_in(*segment);
   else if (unpack(arrival.tag()).kind == EventKind::hop) message = transits_[arrival.data].message;
   if (fault != kNoFault && segment) lanes().count_delay(run, *segment, fault);
-  else if (fault != kNoFault && change.leaves > change.planned) ++run.effect_of(fault).delayed;
+  else if (fault != kNoFault) ++run.effect_of(fault).delayed;
   if (run.takes_notes() && message != kNoEvent)
     run.note({.kind = NoteKind::rebooked,
               .message = message,
