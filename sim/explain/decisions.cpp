@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "sim/base/invariant.hpp"
+#include "sim/base/text_equality.hpp"
 #include "sim/causes/mark_reason.hpp"
 #include "sim/causes/silence_text.hpp"
 #include "sim/node/withheld.hpp"
@@ -43,7 +44,7 @@ struct Candidate {
   int weight = 0;
   /// The sentence without its reason. It decides whether other lines of its kind say the same.
   std::string sentence{};  // NOLINT(readability-redundant-member-init): initializers may omit it.
-  std::string reason{};    // NOLINT(readability-redundant-member-init): the same.
+  UserText reason{};       // NOLINT(readability-redundant-member-init): the same.
   std::size_t repetitions = 0;
   bool repeats_exactly = true;
 };
@@ -236,13 +237,13 @@ class DecisionList {
       // The chain may need two lines of one kind, if they say different things.
       if (is_same || !is_on_chain(line)) {
         ++first.repetitions;
-        first.repeats_exactly = first.repeats_exactly && is_same && first.reason == line.because.en;
+        first.repeats_exactly = first.repeats_exactly && is_same && first.reason == line.because;
         return;
       }
     }
     Candidate one = line.is_fault() ? of_fault(line) : of_marks(line);
     one.sentence = sentence;
-    one.reason = line.because.en;
+    one.reason = line.because;
     // In a large cluster, the same line of further nodes would take all places.
     if (!line.is_fault() && !names_.insert(line.key).second && !one.step.is_highlighted &&
         (one.priority != Priority::decision || mark_at(line.marks.front()).because.empty()))

@@ -10,13 +10,12 @@
 
 #include "gui/model/badges/replicated_writes.hpp"
 #include "sim/base/text.hpp"
+#include "sim/base/text_equality.hpp"
 #include "sim/node/badge.hpp"
 #include "sim/pictures/colours.hpp"
 #include "sim/run/simulation.hpp"
 
 namespace netsplit::gui {
-
-inline bool operator==(const UserText& a, const UserText& b) { return a.en == b.en && a.es == b.es; }
 
 struct BadgeItem {
   /// Empty for a gap: another node has that entry.

@@ -55,13 +55,15 @@ void add_message_uses(const Recording& recording, Cast& cast) {
       recording.flights, [&](const Flight& flight) { return cast.use_of(flight) >= MessageUse::shown; });
 }
 
+bool names_its_line(const Flight& flight) {
+  return flight.message != nullptr && flight.message->look && !flight.message->look->line.empty();
+}
+
 std::uint16_t line_number(const Flight& flight, const Recording& recording, Cast& cast) {
-  const bool is_declared =
-      flight.message != nullptr && flight.message->look && !flight.message->look->line.empty();
   const UserText name =
-      cast.shown(is_declared ? say(flight.message->look->line)
-                             : UserText{recording.message_name(flight.name, Language::english),
-                                        recording.message_name(flight.name, Language::spanish)});
+      cast.shown(names_its_line(flight) ? say(flight.message->look->line)
+                                        : UserText{recording.message_name(flight.name, Language::english),
+                                                   recording.message_name(flight.name, Language::spanish)});
   auto found = std::ranges::find_if(cast.line_names, [&](const UserText& other) { return other == name; });
   if (found == cast.line_names.end()) found = cast.line_names.insert(found, name);
   return static_cast<std::uint16_t>(found - cast.line_names.begin());
@@ -87,6 +89,7 @@ void add_calls(const Recording& recording, Cast& cast) {
   const std::size_t count = cast.cards.size();
   std::map<std::size_t, std::uint32_t> call_of;
   std::map<std::uint16_t, std::uint16_t> line_of;
+  std::set<std::uint32_t> with_named_routine;
   for (const Flight& flight : recording.flights) {
     if (std::max(flight.from.index(), flight.to.index()) >= cast.card_of.size()) continue;
     const std::size_t from = cast.card_of[flight.from.index()], to = cast.card_of[flight.to.index()];
@@ -110,7 +113,10 @@ void add_calls(const Recording& recording, Cast& cast) {
     Call& call = cast.calls[number];
     Sending sending{flight.sent, std::min(flight.ended, flight.waits_from), line->second, is_lost};
     if (is_lost_routine) {
-      call.lost_routine.push_back(sending);
+      // Messages with a declared name, such as heartbeats, displace the others.
+      if (names_its_line(flight) && with_named_routine.insert(number).second) call.lost_routine.clear();
+      if (names_its_line(flight) || !with_named_routine.contains(number))
+        call.lost_routine.push_back(sending);
       continue;
     }
     cast.has_losses = cast.has_losses || is_lost;

@@ -242,9 +242,12 @@ void propose_declared(const Division& division, CaptionChoice& choice) {
   const auto side_of = [&](NodeId node) {
     return division.empty() ? 0 : division[choice.cast.card_of[node.index()]];
   };
+  // The first two calm sentences. One alone could name a commit, and hide an abort.
+  std::vector<UserText> calm;
   for (const NodeId author : choice.nodes([&](NodeId node) { return !choice.look(node).is_paused; }))
     for (const BadgeCaption& caption : choice.badge(author).captions) {
       if (!choice.best().says.empty() && caption.rank <= choice.best().rank) continue;
+      if (caption.rank == CaptionRank::calm && calm.size() == 2) continue;
       // One declaration has one literal.
       const auto address = [](const BadgeCaption& one) { return one.says.en.data(); };
       const auto is_same = [&](const BadgeCaption& other) {
@@ -257,8 +260,18 @@ void propose_declared(const Division& division, CaptionChoice& choice) {
         gaps.push_back(value.type == ValueType::nodes
                            ? choice.names(value.nodes)
                            : CaptionGap{badge_words(value, *choice.cast.blueprint), value.number == 1});
-      choice.propose(caption.rank, caption.says, gaps);
+      if (caption.rank != CaptionRank::calm) {
+        choice.propose(caption.rank, caption.says, gaps);
+        continue;
+      }
+      CaptionChoice alone(choice.moment, choice.cast);
+      alone.propose(caption.rank, caption.says, gaps);
+      if (!std::ranges::contains(calm, alone.best().says)) calm.push_back(alone.best().says);
     }
+  if (calm.empty()) return;
+  constexpr std::size_t kLongestPair = 70;
+  const UserText pair = calm.size() == 2 ? joined(calm[0], " ", calm[1]) : calm[0];
+  choice.propose(CaptionRank::calm, {"{0}", "{0}"}, {{pair.en.size() <= kLongestPair ? pair : calm[0]}});
 }
 
 void propose_for_cells(CaptionChoice& choice) {

@@ -4,6 +4,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/sorted_set.hpp"
+#include "sim/base/text_equality.hpp"
 
 namespace netsplit::mnesia {
 namespace {
@@ -219,7 +220,7 @@ void Mnesia::load(Ctx& ctx) {
   if (masters_.empty() && all_run && std::ranges::all_of(peers_, comes_later)) return load_own(ctx, kAllWait);
   // The reason changes as other nodes come and go.
   const UserText why = all_run ? UserText{} : why_waiting(ctx);
-  const bool is_new_reason = std::exchange(waits_for_, why.en) != why.en;
+  const bool is_new_reason = std::exchange(waits_for_, why) != why;
   if (!all_run && (is_new_reason || phase_ != Phase::waiting)) ctx.mark(Waits{}, {why, {started_}});
   if (phase_ != Phase::waiting) enter(ctx, Phase::waiting);
 }

@@ -3,7 +3,6 @@
 // running, and only a start adds to those.
 
 #include <map>
-#include <string>
 #include <vector>
 
 #include "sim/node/badge.hpp"
@@ -173,7 +172,7 @@ struct Mnesia {
   std::map<NodeId, NodeSet> running_with_;
   bool told_of_unjoined_ = false;
   /// The reason of its last mark `waits`.
-  std::string waits_for_;
+  UserText waits_for_;
   NodeSet split_from_;
   /// These are fixed at the start.
   NodeSet masters_;

@@ -2,6 +2,7 @@
 
 #include "sim/base/check.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/text_equality.hpp"
 #include "sim/protocols/patroni/patroni.hpp"
 
 namespace netsplit::patroni {
@@ -163,7 +164,7 @@ void Patroni::race(Ctx& ctx) {
 
 void Patroni::abstain(Ctx& ctx, const UserText& why, NodeId rival) {
   // Another rule may take over while the refusal lasts.
-  const bool is_new_reason = std::exchange(abstained_for_, why.en) != why.en;
+  const bool is_new_reason = std::exchange(abstained_for_, why) != why;
   if (!std::exchange(has_abstained_, true) || is_new_reason) {
     Because because{.says = why, .marks = {race_}};
     if (contains(set_union(strangers_to(kSync), strangers_to(kFailsafe)), ctx.self()))

@@ -3,7 +3,6 @@
 // and then leads, follows or races for the leader key.
 
 #include <optional>
-#include <string>
 
 #include "sim/node/badge.hpp"
 #include "sim/protocols/patroni/messages.hpp"
@@ -192,7 +191,7 @@ struct Patroni {
   std::optional<LocalTime> down_since_;
   bool has_store_ = true, has_key_ = false, is_in_failsafe_ = false, has_abstained_ = false;
   /// The reason of its last refusal.
-  std::string abstained_for_;
+  UserText abstained_for_;
   /// These serve `why`.
   MarkId lost_store_{}, race_{}, new_name_{};
 };

@@ -87,11 +87,11 @@ TEST_CASE("the story of a lesson ends at the playhead, and a click on a line goe
 TEST_CASE("a line of the story names only those that have done it by then") {
   OpenLesson l("scenarios/gossip/who-fell.json");
   REQUIRE(l.settled);
-  l.w.desk.seek(SimTime{22'430ms});
+  l.w.desk.seek(SimTime{23'000ms});
   REQUIRE(l.w.settle());
   CHECK(l.story().contains(QStringLiteral("learns that")));
   CHECK_FALSE(l.story().contains(QStringLiteral("s13")));
-  l.w.desk.seek(SimTime{23s});
+  l.w.desk.seek(SimTime{23'500ms});
   REQUIRE(l.w.settle());
   CHECK(l.story().contains(QStringLiteral("s13")));
   CHECK_FALSE(l.story().contains(QStringLiteral("s14")));
@@ -163,7 +163,7 @@ TEST_CASE("two runs stand side by side where they part, at one instant, with wha
   CHECK(l.view->rival_map().scene().at(NodeId{3}) == l.view->map().scene().at(NodeId{3}));
   CHECK(l.says(QStringLiteral("✔ held")));
   CHECK(l.says(QStringLiteral("✘ failed")));
-  CHECK(l.says(QStringLiteral("At 54\u00a0s they diverge")));
+  CHECK(l.says(QStringLiteral("At 55\u00a0s they diverge")));
   CHECK_FALSE(l.view->findChild<QTextBrowser*>()->isVisible());
   // Both play on together; in one of them nobody is left out by 80 s.
   l.w.desk.seek(SimTime{80s});

@@ -17,8 +17,8 @@ using netsplit::gui::tests::OpenWindow;
 namespace {
 
 struct OpenMap : OpenWindow {
-  explicit OpenMap(const std::string& scenario, Language language = Language::english)
-      : OpenWindow(scenario, language) {
+  explicit OpenMap(const std::string& scenario, Language language = Language::english, const Overrides& overrides = {})
+      : OpenWindow(scenario, language, overrides) {
     map = dynamic_cast<MapPane*>(window.pane("map"));
     REQUIRE(map != nullptr);
     REQUIRE(settle());
@@ -149,7 +149,9 @@ TEST_CASE("a click on a message selects its entry") {
 }
 
 TEST_CASE("the foot of a map names the messages that are to be seen, and no others") {
-  OpenMap w("scenarios/bank/in-flight.json");
+  Overrides together;
+  together.sets = {"phi-accrual.phase=lock-step"};
+  OpenMap w("scenarios/bank/in-flight.json", Language::english, together);
   w.desk.seek(SimTime{std::chrono::seconds{60}});
   REQUIRE(w.settle());
   const MapScene& scene = w.map->scene();

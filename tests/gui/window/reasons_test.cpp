@@ -129,7 +129,7 @@ TEST_CASE("names of nodes are set off in the answer, and need no quotation marks
   CHECK(words.contains(QStringLiteral(" sospecha de ")));
   CHECK_FALSE(words.contains(QStringLiteral("«a»")));
   CHECK_FALSE(words.contains(QChar(0x0e)));
-  CHECK(reasons->toHtml().contains(QStringLiteral("font-weight:700;\">c</span>")));
+  CHECK(reasons->toHtml().contains(QStringLiteral("font-weight:700;\">d</span>")));
 }
 
 TEST_CASE("the scenario's note comes before the mechanism", "[slow]") {

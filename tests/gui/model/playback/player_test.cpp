@@ -315,3 +315,15 @@ TEST_CASE("what failed as it was meant to is told as such, with what was read") 
   });
   CHECK(missed != why.lines.end());
 }
+
+TEST_CASE("a scenario that run refuses is not played, and its text names the fix") {
+  test::ScenarioBuilder builder(10s);
+  builder.group("n", 3, {describe<Faulty>()});
+  CHECK(refusal_text(builder.scenario()).empty());
+  builder.scenario().refusals.push_back({"raise the timeout", "aumente el plazo"});
+  Player player(builder.blueprint());
+  player.record();
+  REQUIRE(player.recording().failure);
+  CHECK(player.recording().failure->events == 0);
+  CHECK(refusal_text(builder.scenario()).en.ends_with("correct it: raise the timeout"));
+}

@@ -36,7 +36,7 @@ std::optional<std::int64_t> metric_of(const Simulation& run, const std::string& 
 TEST_CASE("a result begins with the harm that lasts, and keeps the other facts") {
   const RunResult result = result_of_file("netsplits/two-halves");
   CHECK(result.lead.en == "249 confirmed writes are lost");
-  CHECK(result.rest.en == "for 58 s, two nodes are primary at once");
+  CHECK(result.rest.en == "for 57.1 s, two nodes are primary at once");
   CHECK(result.condition == "writes.acknowledged-lost == 0");
   CHECK(result.whole().en.find("“no confirmed write is lost” is not met") != std::string::npos);
 }

@@ -49,9 +49,9 @@ TEST_CASE("a group looks the same when few know of a fall and when all do") {
     return player.at(SimTime{std::chrono::milliseconds{ms}}).nodes[4].view;
   };
   CHECK(look_of_s5(10'000) == 0);
-  CHECK(look_of_s5(22'300) != 0);
-  CHECK(look_of_s5(22'300) == look_of_s5(24'000));
-  CHECK(look_of_s5(22'300) == look_of_s5(40'000));
+  CHECK(look_of_s5(22'600) != 0);
+  CHECK(look_of_s5(22'600) == look_of_s5(24'000));
+  CHECK(look_of_s5(22'600) == look_of_s5(40'000));
 }
 
 TEST_CASE("a sketch has the colours of the lesson") {

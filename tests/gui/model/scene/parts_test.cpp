@@ -58,7 +58,7 @@ TEST_CASE("the tray holds the accounts of a crashed node until they start again"
   Shown run(scene_input("bank-crash"));
   CHECK(run.count("On no node: 2 accounts", 39s) == 0);
   CHECK(run.count("stable-after", 50s) == 2);
-  CHECK(run.caption(60s) == "Accounts 3 and 5 live nowhere, and 112 messages wait.");
+  CHECK(run.caption(60s) == "Accounts 3 and 5 live nowhere, and 101 messages wait.");
   CHECK(run.count("604 USD", 60s) == 1);
   CHECK(run.count("On no node: 2 accounts", 60s) == 1);
   CHECK(run.count("On no node: 2 accounts", 70s) == 0);

@@ -104,6 +104,14 @@ TEST_CASE("a diagram moves on to the period of its last event") {
   CHECK(lines.period_at(kStart + 15s).from == kStart + 8s);
 }
 
+TEST_CASE("a caption names both a commit and an abort") {
+  Shown run(R"({"length": "20s", "network": {"delay": "1s"},
+    "nodes": {"n": {"names": "a..c", "stack": [{"two-phase-commit": {"bug": "timeout-aborts"}}]}},
+    "timeline": [{"at": "1s", "do": "two-phase-commit.begin", "on": "a"},
+                 {"at": "2900ms", "cut": "a, b -> c", "for": "10s"}]})");
+  CHECK(run.caption(19s) == "Node b has committed. Node c has aborted.");
+}
+
 TEST_CASE("a node that is down shows only its durable slots") {
   Shown commit("classics/two-phase-commit");
   CHECK(commit.count("on its disk", 11500ms) == 1);
