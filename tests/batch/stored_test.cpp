@@ -123,10 +123,11 @@ TEST_CASE("a file of any version is shown, and its plan is run again to the same
     const batch::Prepared again = prepared(plan);
     CHECK(again.version != "0.0.9");
     run_some(file + ".again", again);
-    // The results of "3|2" have been corrected since. compat/052c42f/readers.py checks them.
-    const std::string prints =
-        "SELECT group_concat(fingerprint) FROM (SELECT fingerprint FROM runs WHERE scenario != '3|2' ORDER BY id)";
-    CHECK(answer(file + ".again", prints) == answer(file, prints));
+    // The models have been corrected since format 1, so its runs have other fingerprints.
+    const std::string runs =
+        fmt::format("SELECT group_concat(scenario || seed || {}) FROM (SELECT * FROM runs ORDER BY id)",
+                    file.ends_with("new.sqlite") ? "fingerprint" : "''");
+    CHECK(answer(file + ".again", runs) == answer(file, runs));
   }
 }
 

@@ -55,7 +55,7 @@ TEST_CASE("of several suspected at once the answer is about the one that was ask
     "timeline": [{"name": "cut", "at": "30s", "split": "a | b, c"}],
     "expect": [{"never": "b in a.suspects"}]})");
   INFO(text);
-  CHECK(has(text, "32.01 s: a suspects b"));
+  CHECK(has(text, "32.87 s: a suspects b"));
   CHECK_FALSE(has(text, "a suspects c"));
 }
 
@@ -64,7 +64,7 @@ const std::string kMembers =
 
 TEST_CASE("of several removed at once the reason is about the two that are two clusters") {
   const std::string text = told(R"({"length": "110s", "network": {"delay": "5ms"},
-    "nodes": {"member": {"names": "a, b, d", "stack": ["phi-accrual", "membership",
+    "nodes": {"member": {"names": "a, b, d", "stack": [{"phi-accrual": {"phase": "lock-step"}}, "membership",
       {"split-brain": {"strategy": "keep-majority", "stable-after": "2s"}}]}},
     "timeline": [{"name": "gc", "at": "95s", "pause": "d", "for": "5s"},
                  {"name": "switch", "at": "100s", "split": "a | b, d", "for": "10s"}],
@@ -98,7 +98,7 @@ TEST_CASE("a decision goes on from the report that it rests on, though others pa
     "expect": [{"finally": "all of c..g: up"}]})");
   INFO(text);
   CHECK(has(text, "had reported others as unreachable themselves: a"));
-  CHECK(has(text, "31 s: a suspects b"));
+  CHECK(has(text, "30.89 s: a suspects b"));
   CHECK(has(text, "held by «hiccup»"));
 }
 
@@ -336,7 +336,8 @@ TEST_CASE("a cause that no message tells of stands in the line of reasons too") 
 
 TEST_CASE("what waits behind a large message says behind which") {
   const std::string text = told(R"({"length": "1min", "network": {"delay": "5ms", "bandwidth": "10Mbit/s"},
-    "nodes": {"n": {"names": "a, b", "stack": [{"heartbeat": {"timeout": "4s"}}, "bulk"]}},
+    "nodes": {"n": {"names": "a, b", "stack": [{"heartbeat": {"timeout": "4s"}},
+                                               {"bulk": {"transport": "datagrams"}}]}},
     "timeline": [{"at": "20s", "do": "bulk.send", "on": "a", "to": "b", "size": "10MB"}],
     "expect": [{"never": "a in b.suspects"}]})");
   INFO(text);

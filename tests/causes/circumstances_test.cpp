@@ -208,7 +208,7 @@ TEST_CASE("a heartbeat that arrives late names the large message in front of it"
   const auto last = static_cast<std::uint32_t>(run.story.marks().size() - 1);
   const UserText sentence = why_mark(run.simulation, run.story, last).steps.front().sentence;
   for (const std::string& text : {sentence.en, sentence.es}) {
-    CHECK(text.find("32 s") != std::string::npos);
+    CHECK(text.find("33 s") != std::string::npos);
     CHECK(text.find("40MB") != std::string::npos);
   }
 }

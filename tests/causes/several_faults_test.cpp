@@ -24,8 +24,9 @@ constexpr const char* kCluster = R"("phi-accrual", "membership", "singleton")";
 /// A host that has rebooted gets its answers at once.
 constexpr const char* kOnDatagrams =
     R"("phi-accrual", {"membership": {"transport": "datagrams"}}, "singleton")";
+/// The faults of its cases are timed to the heartbeats.
 constexpr const char* kResolved =
-    R"("phi-accrual", "membership", {"split-brain": {"strategy": "keep-majority"}}, "singleton")";
+    R"({"phi-accrual": {"phase": "lock-step"}}, "membership", {"split-brain": {"strategy": "keep-majority"}}, "singleton")";
 
 /// A finished run of the nodes a to e.
 struct Run {
@@ -102,7 +103,9 @@ TEST_CASE("trusting one node again does not follow from suspecting another") {
 TEST_CASE("the silence of a node that shut down leads to the reason for its shutdown") {
   // Node a still runs when the split ends, and shuts down at 38 s.
   const Run run(
-      21, R"("phi-accrual", {"membership": {"transport": "datagrams"}}, "split-brain", "singleton")", R"(
+      21,
+      R"({"phi-accrual": {"phase": "lock-step"}}, {"membership": {"transport": "datagrams"}}, "split-brain", "singleton")",
+      R"(
       {"name": "split", "at": "10s", "split": "a..b | c..e", "for": "22500ms"},
       {"name": "stall", "at": "36s", "pause": "d", "for": "13s"})");
   const std::uint32_t suspects = run.find("c", "suspect", 40, "a");

@@ -51,7 +51,7 @@ TEST_CASE("what a claim reads stands before what came of it in the same event") 
     "nodes": {"member": {"names": "a, b", "stack": ["heartbeat", "primary-backup"]}},
     "timeline": [{"name": "cut", "at": "30s", "split": "a | b"}], "expect": [{"never": "b.suspects != {}"}]})");
   INFO(text);
-  CHECK(text.starts_with("32.01 s: b suspects a"));
+  CHECK(text.starts_with("32.14 s: b suspects a"));
 }
 
 TEST_CASE("a fault that slowed messages is named by whoever missed them") {

@@ -180,6 +180,20 @@ class Forty(Assignment):
         self.assertEqual((self.home / "marks.csv").read_bytes(), edited)
         self.netsplit("grade", "answers", "--force")
 
+    def test_an_edited_worksheet_is_replaced_only_by_force(self):
+        self.assign("1..2", ["Ana"])
+        self.hand_in(0, self.answers(0))
+        grade = ("grade", "answers", "--moodle", "class.csv")
+        self.netsplit(*grade)
+        self.netsplit(*grade)
+        rows = rows_of(self.home / "moodle.csv")
+        rows[1][2] = "9,50"
+        save(self.home / "moodle.csv", rows)
+        self.assertIn("was edited", self.netsplit(*grade, code=2))
+        self.assertEqual(rows_of(self.home / "moodle.csv"), rows)
+        self.netsplit(*grade, "--force")
+        self.assertNotEqual(rows_of(self.home / "moodle.csv"), rows)
+
     def test_a_late_student_changes_no_other_sheet(self):
         self.assign("1", ["Ana"])
         before = self.sheets[0].read_text()

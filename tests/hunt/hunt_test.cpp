@@ -93,7 +93,9 @@ TEST_CASE("the number of threads changes nothing of what is found") {
 }
 
 TEST_CASE("where only seeds differ and none is drawn, all runs are one") {
-  const std::string steady = replaced(small_scenario(), R"({"uniform": ["10ms", "30ms"]})", R"("10ms")");
+  const std::string steady =
+      replaced(replaced(small_scenario(), R"({"uniform": ["10ms", "30ms"]})", R"("10ms")"), R"("$timeout")",
+               R"("$timeout", "phase": "lock-step")");
   const Caught alike = hunt_through(steady, {"1", "", {}, 10});
   CHECK_FALSE(alike.search.found);
   CHECK(alike.search.tally.all_alike);

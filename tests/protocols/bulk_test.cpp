@@ -102,7 +102,7 @@ TEST_CASE("commands of one instant leave in their order, and the second waits fo
     verb.values = {{0, test::nodes({1})}, {1, bytes}};
     builder.step(1s, verb);
   };
-  send(100'000'000);
+  send(50'000);
   send(100);
   Simulation s = builder.simulation();
   struct Arrivals final : Observer {
@@ -117,9 +117,9 @@ TEST_CASE("commands of one instant leave in their order, and the second waits fo
   s.run();
   s.observe(nullptr);
   REQUIRE(arrivals.all.size() == 2);
-  CHECK(arrivals.all[0] == std::pair<std::int64_t, Duration>(100'000'000, 801ms));
-  // (100 000 000 + 100) bytes at 125 MB/s, and 1 ms on the way.
-  CHECK(arrivals.all[1] == std::pair<std::int64_t, Duration>(100, 801000800ns));
+  CHECK(arrivals.all[0] == std::pair<std::int64_t, Duration>(50'000, 1400us));
+  // (50 000 + 100) bytes at 125 MB/s, and 1 ms on the way.
+  CHECK(arrivals.all[1] == std::pair<std::int64_t, Duration>(100, 1400800ns));
 }
 
 }  // namespace bulk_test

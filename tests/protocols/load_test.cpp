@@ -20,6 +20,8 @@ using Bench = HandlerBench<Load>;
 
 Bench started(std::vector<Parameter> parameters = {}) {
   parameters.insert(parameters.begin(), Parameter{"targets", NodeSet{a}});
+  // A datagram carries the number that its timer has.
+  parameters.insert(parameters.begin(), Parameter{"transport", "datagrams"});
   Bench bench(self, {{self}, {a, b}}, std::move(parameters));
   bench.start();
   return bench;

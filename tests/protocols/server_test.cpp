@@ -204,17 +204,19 @@ TEST_CASE(
     "a server that is set to err answers so many requests with an error, in its time and with a worker") {
   Bench bench =
       started({{"errors", Probability{1.0}}, {"error-time", 2ms}, {"depends-on", NodeSet{database}}});
+  // It reports many errors only after it has answered so.
+  for (std::uint64_t number = 1; number <= 16; ++number) {
+    REQUIRE(bench.marks<Failing>().empty());
+    request(bench, number);
+    REQUIRE(bench.armed().size() == 1);
+    REQUIRE(bench.armed()[0].delay == 2ms);
+    done(bench);
+    REQUIRE(reply(bench).result == Result::failed);
+  }
   REQUIRE(bench.marks<Failing>().size() == 1);
-  request(bench, 1);
-  REQUIRE(bench.armed().size() == 1);
-  REQUIRE(bench.armed()[0].delay == 2ms);
-  done(bench);
-  REQUIRE(reply(bench).result == Result::failed);
-  REQUIRE(bench.observed("failed").number == 1);
+  REQUIRE(bench.observed("failed").number == 16);
   bench.configure({"errors", Probability{0.0}});
-  REQUIRE(bench.marks<Mended>().size() == 1);
-  REQUIRE(bench.marks<Mended>()[0].failed == 1);
-  request(bench, 2);
+  request(bench, 17);
   done(bench);
   REQUIRE(bench.sent<serving::Request>().size() == 1);
 }

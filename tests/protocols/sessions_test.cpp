@@ -1,5 +1,6 @@
 #include "sim/protocols/sessions/sessions.hpp"
 
+#include "sim/protocols/services/server_admin.hpp"
 #include "tests/support/catch.hpp"
 #include "tests/support/handler_bench.hpp"
 
@@ -95,6 +96,7 @@ TEST_CASE("a store that is none is told of at the start") {
 
 TEST_CASE("the store answers for what it was given") {
   Bench bench = started();
+  bench.connected(other, admin::lane_between(other, self));
   bench.message(other, Keep{7, 1});
   CHECK(bench.sent<Found>().size() == 1);
   const auto knows = [&] {
@@ -115,6 +117,7 @@ TEST_CASE("replicated, a log-in and a log-out go to all others, and who starts a
   CHECK(bench.sent<Keep>().size() == 2);
   visit(bench, Wish::log_out, {.session = 11});
   CHECK(bench.sent<Forget>().size() == 2);
+  bench.connected(other, admin::lane_between(other, self));
   bench.message(other, AskForAll{});
   CHECK(bench.sent<All>()[0].message.sessions.size() == 2);
 }

@@ -80,7 +80,7 @@ TEST_CASE("a page that fails, is refused or does not come is over, and the next 
   answer(bench, next(bench), Verdict::refused);
   CHECK(bench.operations()[0].outcome == Outcome::fail);
   const Visit late = next(bench);
-  bench.timer(Timer::patience, About{late.number});
+  bench.timer(Timer::patience, bench.armed().back().about);
   CHECK(bench.operations()[0].outcome == Outcome::info);
   CHECK(bench.armed().size() == 1);
   answer(bench, late, Verdict::ok);

@@ -102,7 +102,7 @@ TEST_CASE("a crash loses what was not written yet") {
   auto s = builder.simulation();
   s.run();
   CHECK(calls(ringer(s, 1).seen, 'm') == Calls{{1014, 0}});
-  CHECK(dropped(s, Drop::crashed) == 2);
+  CHECK(dropped(s, Drop::unsent) == 2);
   check_books(s);
 }
 

@@ -2,6 +2,7 @@
 // One node of one protocol on a bench: a test calls its handlers by hand and reads the effects, decoded.
 // No engine, no network: services below it are objects of the test.
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -142,8 +143,12 @@ class HandlerBench {
     call_with({.kind = Call::Kind::command, .index = index_in<C, traits::Commands<P>>}, command);
   }
   /// It hears of a connection with `peer`: that it stands, or how it ended.
-  void connected(NodeId peer, Lane lane) { news(peer, {ConnectionNews::Kind::connected, lane}); }
+  void connected(NodeId peer, Lane lane) {
+    vicinity_.open.emplace_back(peer, lane);
+    news(peer, {ConnectionNews::Kind::connected, lane});
+  }
   void ended(NodeId peer, Lane lane, ConnectionEnd why) {
+    std::erase(vicinity_.open, std::pair{peer, lane});
     news(peer, {ConnectionNews::Kind::ended, lane, why});
   }
   void configure(const Parameter& parameter) {
@@ -313,7 +318,12 @@ class HandlerBench {
     std::optional<std::span<const NodeId>> neighbours(NodeId) const override { return {}; }
     Duration distance(NodeId, NodeId) const override { return std::chrono::milliseconds{10}; }
     bool is_cut_off(NodeId) const override { return cut_off; }
-    ConnectionState connection(NodeId, LayerId, NodeId, Lane) const override { return {}; }
+    ConnectionState connection(NodeId, LayerId, NodeId peer, Lane lane) const override {
+      ConnectionState state;
+      if (std::ranges::contains(open, std::pair{peer, lane})) state.phase = ConnectionState::Phase::open;
+      return state;
+    }
+    std::vector<std::pair<NodeId, Lane>> open;
     bool cut_off = false;
   };
 

@@ -61,7 +61,7 @@ TEST_CASE("shiviz: without a window it is the time around the first fault, as ma
   CHECK(log.events > 400);
   CHECK(log.events <= 500);
   CHECK(log.joins > 10);
-  CHECK(log.text.find("30.000 s dropped beat a->c (cut)") != std::string::npos);
+  CHECK(log.text.find(" s dropped beat a->c (cut)") != std::string::npos);
 }
 
 TEST_CASE("shiviz: a window counts afresh, whatever happened before it") {

@@ -89,11 +89,11 @@ TEST_CASE("with few seeds, a short latency does not win over an expectation that
   CHECK(begins(answer("1..10"), "Use protection=tls "));
 }
 
-TEST_CASE("five failures in twenty runs do not make the faster timeout win") {
+TEST_CASE("some failures in twenty runs do not make the faster timeout win") {
   const Ended ended =
       call({"compare", source_dir() + "/docs/tutorial.json", "--over", "timeout=3s,4s", "--seeds", "1..20"});
   INFO(ended.out << ended.err);
-  CHECK(begins(ended.out, "No recommendation."));
+  CHECK(begins(ended.out, "Use timeout=4s"));
 }
 
 TEST_CASE("a faster variant of a cluster does not win if it fails an expectation") {

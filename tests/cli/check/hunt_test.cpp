@@ -87,7 +87,9 @@ TEST_CASE("a hunt that finds nothing says how much it tried, and exits with 1") 
   CHECK(has(seeds.out, "held in all 20"));
   CHECK(has(seeds.out, "--vary split,pause,crash"));
   CHECK_FALSE(std::filesystem::exists(small));
-  const std::string steady = replaced(small_scenario(), R"({"uniform": ["10ms", "30ms"]})", R"("10ms")");
+  const std::string steady =
+      replaced(replaced(small_scenario(), R"({"uniform": ["10ms", "30ms"]})", R"("10ms")"), R"("$timeout")",
+               R"("$timeout", "phase": "lock-step")");
   const Ended one = call({"hunt", folder.file("t.json", steady), "--break", "noticed", "-o", small});
   CHECK(one.code == 1);
   CHECK(has(one.out, "uses no random numbers"));

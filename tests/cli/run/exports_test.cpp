@@ -76,7 +76,7 @@ TEST_CASE(
   const Folder folder;
   const std::string file = folder.file("small.json", small_scenario());
   const auto run = [&](const std::string& window, const std::vector<std::string>& more) {
-    std::vector<std::string> words = {"run", file, "--window", window};
+    std::vector<std::string> words = {"run", file, "--window", window, "--set", "heartbeat.phase=lock-step"};
     words.insert(words.end(), more.begin(), more.end());
     return call(words);
   };

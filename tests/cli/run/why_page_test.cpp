@@ -26,8 +26,8 @@ TEST_CASE("why prints the test, and then lists the events in the order of time")
   const std::string page = call({"why", two_halves(), "5"}).out;
   INFO(page);
   CHECK(has_in_order(page,
-                     {"Tested: without «cut»,", "30.00 s «cut» begins", "32.02 s c, d and e suspect a and b",
-                      "32.03 s node c becomes primary, because", "90.05 s a and b drop"}));
+                     {"Tested: without «cut»,", "30.00 s «cut» begins", "32.88 s c, d and e suspect a and b",
+                      "32.89 s node c becomes primary, because", "90.08 s node a drops"}));
 }
 
 /// A file with the nodes a to e.
@@ -202,18 +202,18 @@ TEST_CASE("why compares the runs with and without a fault in a table, before the
   const std::string page = call({"why", two_halves(), "cut"}).out;
   INFO(page);
   CHECK(has_in_order(page,
-                     {"stopped 1062 messages", "with it without it", "no confirmed write is lost fails holds",
-                      "confirmed writes lost 249 0", "two primaries 58 s 0 s", "node c becomes primary"}));
+                     {"stopped 1079 messages", "with it without it", "no confirmed write is lost fails holds",
+                      "confirmed writes lost 249 0", "two primaries 57.14 s 0 s", "node c becomes primary"}));
 }
 
 TEST_CASE(
     "an expectation that missed its deadline is reported with its delay and explained by what came later") {
   CHECK(has_in_order(call({"run", two_halves(), "--set", "timeout=6s"}).out,
-                     {"FAILED 1", "came true only at 35.03 s"}));
+                     {"FAILED 1", "came true only at 35.89 s"}));
   const std::string page = call({"why", two_halves(), "1", "--set", "timeout=6s", "--details"}).out;
   INFO(page);
   CHECK(has_in_order(
-      page, {"came true only at 35.03 s", "because 6 “beat” messages", "35.03 s node c becomes primary"}));
+      page, {"came true only at 35.89 s", "because 6 “beat” messages", "35.89 s node c becomes primary"}));
   // With this timeout node c never becomes primary.
   CHECK(has_in_order(call({"run", two_halves(), "--set", "timeout=70s"}).out,
                      {"FAILED 1", "still not true at 35 s"}));

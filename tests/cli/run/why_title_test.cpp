@@ -76,7 +76,7 @@ TEST_CASE("why takes a line of what happened, with its time where the same happe
   INFO(first.out << first.err);
   CHECK(first.code == 0);
   CHECK(unwrapped(first.out).find("did not arrive") != std::string::npos);
-  CHECK(first.out.find("This happened again at 27 s") != std::string::npos);
+  CHECK(first.out.find("This happened again at 27.86 s") != std::string::npos);
   const std::string report = call({"run", file, "-v"}).out;
   const auto place = report.rfind("suspects");
   REQUIRE(place != std::string::npos);
@@ -84,7 +84,7 @@ TEST_CASE("why takes a line of what happened, with its time where the same happe
   const std::string line = report.substr(begin, report.find('\n', place) - begin);
   const auto second = call({"why", file, line});
   INFO(line << "\n" << second.out << second.err);
-  CHECK(has(second.out, "27.00 s  node a suspects node b"));
+  CHECK(has(second.out, "27.86 s  node a suspects node b"));
   CHECK(second.out.find("happened again") == std::string::npos);
   CHECK(call({"why", file, "b becomes king"}).code == 2);
 }

@@ -180,7 +180,7 @@ TEST_CASE("why answers each line of its own answer about an expectation") {
 
 TEST_CASE("a failed operation names the fault that took one of its later attempts") {
   const std::string file = source_dir() + "/scenarios/arena/3-2.json";
-  CHECK(has(call({"why", file, R"({"kind":"operation","outcome":"fail","event":7965})", "--set",
+  CHECK(has(call({"why", file, R"({"kind":"operation","outcome":"fail","event":7875})", "--set",
                   "membership.transport=datagrams"})
                 .out,
             "«cut»"));

@@ -130,7 +130,8 @@ TEST_CASE("both ends of a connection are told, carry messages, and hear of its e
   press(builder, seconds{4}, Press::talk, 0, 1, 10);  // lost: nobody has dialled again
   const auto [a, b] = logs(builder);
   CHECK(a == "connected 1@1020, 8@2010, closed 1@3000");
-  CHECK(b == "connected 0@1030, 7@1030, 9@3010, closed 0@3010");
+  // In slow start, 200 kB take three more round trips.
+  CHECK(b == "connected 0@1030, 7@1030, 9@3070, closed 0@3070");
 }
 
 TEST_CASE("a process that dies closes its connections at once, a host that dies says nothing") {
@@ -191,6 +192,7 @@ TEST_CASE("with a full buffer a protocol goes on, and hears when there is room")
   builder.scenario().network.base.bandwidth = Bandwidth{8'000'000};  // 1 MB/s
   builder.group("t", 2, {describe<Phone>()});
   builder.scenario().groups[0].stack[0].parameters = {{0, std::int64_t{1'000'000}}};
+  builder.scenario().network.streams.congestion = Congestion::none;
   press(builder, seconds{1}, Press::dial, 0, 1);
   press(builder, seconds{2}, Press::talk, 0, 1, 1, 3'000'000);
   press(builder, seconds{3}, Press::talk, 1, 0, 2);

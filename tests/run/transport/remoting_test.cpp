@@ -109,7 +109,8 @@ TEST_CASE("a healthy remote message is one event") {
   const auto events = [](std::uint32_t count) {
     return Mail().post(1s).post(2s, {count}).run().counters().events;
   };
-  CHECK(events(5001) - events(1) == 5000);
+  // They fit into the first congestion window.
+  CHECK(events(9) - events(1) == 8);
 }
 
 // The times were measured on Linux with ss -o.
@@ -181,9 +182,11 @@ TEST_CASE("a node with a new address gets new streams") {
 TEST_CASE("a full remote queue drops the new messages, and does not block") {
   Mail mail;
   mail.post(1s).cut(10s, 5s).post(10s).post(12s, {4000}).post(13s, {4000, true});
-  CHECK(mail.run().counters().dropped[static_cast<std::size_t>(Drop::queue_full)] == 4000 - 3072);
-  CHECK(mail.at(1).order.back() == 3073);
-  CHECK(mail.arrivals().size() == 2 + 3072 + 4000);
+  // The socket's buffer takes 69 120 bytes, at 104 a message.
+  constexpr std::uint32_t kHeld = 3072 + 664;
+  CHECK(mail.run().counters().dropped[static_cast<std::size_t>(Drop::queue_full)] == 4000 - kHeld);
+  CHECK(mail.at(1).order.back() == kHeld + 1);
+  CHECK(mail.arrivals().size() == 2 + kHeld + 4000);
 }
 
 TEST_CASE("Linux gives up after 15 minutes, and an idle association stops after 5") {

@@ -66,10 +66,11 @@ struct Talker {
   std::vector<std::int64_t> ticks, spoke;
 };
 
-/// Talkers on links of 10 ms.
+/// Talkers on links of 10 ms. Their TCP is ideal, so that the times are exact.
 ScenarioBuilder talkers(std::uint32_t nodes, Duration length = seconds{20}) {
   ScenarioBuilder builder(length);
   builder.group("t", nodes, {describe<Talker>()});
+  builder.scenario().network.streams.congestion = Congestion::none;
   return builder;
 }
 
