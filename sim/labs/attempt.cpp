@@ -79,7 +79,10 @@ hunt::Quarry quarry_of(const Lab& lab, const Stage& stage, const Registry& regis
   for (const Step& step : blueprint->scenario.timeline)
     if (effect_of(step.verb) == VerbEffect::gives_commands && step.moment.kind == Moment::Kind::at)
       first_command = std::min(first_command, blueprint->steps[step.id.index()].at);
-  if (stage.storm && first_command != kForever && kStart + until <= first_command)
+  // Clients ask by themselves.
+  const bool has_clients = std::ranges::any_of(
+      blueprint->protocols, [](const auto& protocol) { return !protocol->history.empty(); });
+  if (stage.storm && !has_clients && first_command != kForever && kStart + until <= first_command)
     throw BadInput(printable(lab.file), say(kEarlyStorm, shown(stage.name)));
   return {.file = stage.file,
           .tree = stage.tree,

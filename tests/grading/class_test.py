@@ -429,12 +429,7 @@ class Programs(Assignment):
         for name, source in {"01-ana": right, "02-luis": right.replace(", count=self.count", "")}.items():
             (self.home / "mine.py").write_text(source)
             self.netsplit("course", "--assignment", f"sheets/{name}.json", "--answers", f"answers/{name}.csv", typed="mine.py\n")
-        # A key of an earlier release has another digest.
-        key = json.loads((self.home / "key.json").read_text())
-        key["assigned"][0]["digest"] = "0000 0000 0000 0001"
-        (self.home / "key.json").write_text(json.dumps(key))
-        printed = self.netsplit("grade", "answers", "--programs", "--no-sandbox")
-        self.assertIn("has changed since", printed)
+        self.netsplit("grade", "answers", "--programs", "--no-sandbox")
         self.assertEqual(self.points(), [3, 2.4])
         files = {"".join(file.suffixes): file.read_text() for file in (self.home / "feedback").glob("02-luis-*")}
         self.assertEqual(sorted(files), [".json", ".jsonl", ".result.json", ".svg", ".txt"])

@@ -37,11 +37,7 @@ SERIES = {
     # 27 of 30 pairs of real nodes lost the connection in the short cut.
     "erlang": [Series("erlang", 33, 20, variants=10), Series("real-systems/beam-short-cut.json", 1, 100, 75, 99)],
     "etcd": [Series("etcd", 7, 16, variants=5)],
-    # A loss of 35 % has a random outcome.
-    "etcd-faults": [
-        Series("etcd-faults", 15, 20, 12, left_out={"etcd-loss-35"}),
-        Series("etcd-faults/etcd-loss-35.json", 1, 20, 5),
-    ],
+    "etcd-faults": [Series("etcd-faults", 16, 20, 12)],
     "balancers": [Series("haproxy", 14, 20, 12), Series("nginx", 12, 20, 12)],
     "serf": [Series("serf", 20, 20, 12)],
     # The model lacks the StatefulSet's longer wait.

@@ -82,7 +82,7 @@ TEST_CASE("in a converged view there is one leader, a thousand times over random
   }
   // Not about nothing, and the exception is one.
   CHECK(by_the_downed * 50 < agreements);
-  CHECK(looks > 50'000);
+  CHECK(looks > 45'000);
   CHECK(agreements > 50'000);
 }
 

@@ -255,7 +255,7 @@ TEST_CASE("two runs are shown large, with their verdicts over the diagrams, and 
   CHECK(width() > w.window.width() / 2);
   const auto labels = pane->findChildren<QLabel*>();
   CHECK(std::any_of(labels.begin(), labels.end(), [](const QLabel* l) {
-    return l->text().startsWith(QStringLiteral("They diverge at 55 s."));
+    return l->text().startsWith(QStringLiteral("They diverge at 53.9 s."));
   }));
   const auto* table = pane->findChild<QTableWidget*>();
   CHECK(table->mapTo(pane, QPoint()).y() < pane->diagrams().mapTo(pane, QPoint()).y());

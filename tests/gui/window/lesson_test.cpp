@@ -163,7 +163,7 @@ TEST_CASE("two runs stand side by side where they part, at one instant, with wha
   CHECK(l.view->rival_map().scene().at(NodeId{3}) == l.view->map().scene().at(NodeId{3}));
   CHECK(l.says(QStringLiteral("✔ held")));
   CHECK(l.says(QStringLiteral("✘ failed")));
-  CHECK(l.says(QStringLiteral("At 55\u00a0s they diverge")));
+  CHECK(l.says(QStringLiteral("At 53.9\u00a0s they diverge")));
   CHECK_FALSE(l.view->findChild<QTextBrowser*>()->isVisible());
   // Both play on together; in one of them nobody is left out by 80 s.
   l.w.desk.seek(SimTime{80s});

@@ -54,8 +54,9 @@ TEST_CASE("the foot of a map has at most six entries, and counts the messages th
 }
 
 TEST_CASE("where a narrow map has no room for all messages it counts the others, and a click names them") {
-  OpenWindow w("scenarios/arena/2-2-1.json");
-  w.desk.set_shows_routine(true);
+  Overrides together;
+  together.sets = {"phi-accrual.phase=lock-step"};
+  OpenWindow w("scenarios/arena/3-2.json", Language::english, together);
   REQUIRE((w.settle() && go_to(w, 55)));
   MapScene scene;
   constexpr QSize kNarrow(130, 400);

@@ -17,7 +17,8 @@ using netsplit::gui::tests::OpenWindow;
 namespace {
 
 struct OpenMap : OpenWindow {
-  explicit OpenMap(const std::string& scenario, Language language = Language::english, const Overrides& overrides = {})
+  explicit OpenMap(const std::string& scenario, Language language = Language::english,
+                   const Overrides& overrides = {})
       : OpenWindow(scenario, language, overrides) {
     map = dynamic_cast<MapPane*>(window.pane("map"));
     REQUIRE(map != nullptr);

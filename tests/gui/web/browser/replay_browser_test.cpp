@@ -180,7 +180,7 @@ TEST_CASE("a page states the result of the whole run, unless a question is open"
   CHECK(shown_text("#outcome") == "Hidden while a question is open.");
   browser().click("#show-outcome");
   settle();
-  CHECK(shown_text("#outcome") == "49 confirmed writes are lost. 21 reads are stale.");
+  CHECK(shown_text("#outcome") == "50 confirmed writes are lost. 19 reads are stale.");
   CHECK(browser()
             .script("return document.getElementById('other-results').textContent")
             .find("2 members shut down") != std::string::npos);

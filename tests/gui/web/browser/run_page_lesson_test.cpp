@@ -334,10 +334,11 @@ TEST_CASE("the end of a page has the answers to questions that nobody answered")
 
 TEST_CASE("a line on what several nodes do names only those that have done it by then") {
   const Page page("gossip/who-fell.json");
-  browser().open(page.url() + "#lang=en&t=22.43");
+  browser().open(page.url() + "#lang=en&t=23");
   settle();
   CHECK(shown_text("#happened li.now .says").find("s17 learns that s7 is down") == 0);
-  go_to(23);
+  browser().script("location.hash = 't=23.6'");
+  settle();
   CHECK(shown_text("#happened li.now .says").find("s2, s11, s13 and s17 learn that s7 is down") == 0);
   check_alone(page);
 }
