@@ -92,6 +92,10 @@ Line request_body(const void* message) {
   return body;
 }
 
+/// Only a request for a server names its connection.
+Lane lane_of_reply(const serving::Reply& reply) { return serving::lane_of(reply.number); }
+Lane lane_of_reply(const auto& /*reply*/) { return {}; }
+
 template <class M>
 Effect stored_reply(const Line& body, const FindNode& find, Effects& out) {
   M reply;
@@ -104,8 +108,7 @@ Effect stored_reply(const Line& body, const FindNode& find, Effects& out) {
     if (!value) reject(kReplyValue, M::name, key, excerpt(body[key].dump()));
     member = *value;
   });
-  Lane lane;
-  if constexpr (std::is_same_v<M, serving::Reply>) lane = serving::lane_of(reply.number);
+  const Lane lane = lane_of_reply(reply);
   return {.kind = Effect::Kind::send,
           .body = out.store(reply),
           .a = static_cast<std::int64_t>(wire_bytes(reply)),
