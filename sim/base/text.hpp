@@ -30,6 +30,8 @@ struct UserText {
     return en.empty() ? es : en;
   }
   bool empty() const { return en.empty() && es.empty(); }
+  /// Serves to report a text only once.
+  friend bool operator==(const UserText&, const UserText&) = default;
 };
 
 }  // namespace netsplit

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "sim/base/invariant.hpp"
-#include "sim/base/text_equality.hpp"
 #include "sim/causes/mark_reason.hpp"
 #include "sim/causes/silence_text.hpp"
 #include "sim/node/withheld.hpp"

@@ -10,7 +10,6 @@
 
 #include "gui/model/badges/replicated_writes.hpp"
 #include "sim/base/text.hpp"
-#include "sim/base/text_equality.hpp"
 #include "sim/node/badge.hpp"
 #include "sim/pictures/colours.hpp"
 #include "sim/run/simulation.hpp"

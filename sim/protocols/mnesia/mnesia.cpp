@@ -4,7 +4,6 @@
 
 #include "sim/base/say.hpp"
 #include "sim/base/sorted_set.hpp"
-#include "sim/base/text_equality.hpp"
 
 namespace netsplit::mnesia {
 namespace {

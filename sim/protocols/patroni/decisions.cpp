@@ -2,7 +2,6 @@
 
 #include "sim/base/check.hpp"
 #include "sim/base/say.hpp"
-#include "sim/base/text_equality.hpp"
 #include "sim/protocols/patroni/patroni.hpp"
 
 namespace netsplit::patroni {
