@@ -59,6 +59,10 @@ class Context : public causes::CauseContext {
   NodeId self() const { return frame_->self; }
   /// The node's monotonic clock: it drifts, it never steps. Timers run on it.
   LocalTime now() const { return frame_->now; }
+  /// A clock that stands still while the node is paused. Work advances on it.
+  LocalTime running_time() const {
+    return frame_->slowness == nullptr ? now() : frame_->slowness->running_time(self(), now());
+  }
   /// The node's wall clock: it may be off, and may step.
   WallTime wall() const { return frame_->wall; }
   /// The parameters in force at this node.
@@ -319,7 +323,8 @@ class Context : public causes::CauseContext {
   void let_go(std::size_t holding, std::int64_t key) { add_holding(Effect::Kind::let_go, holding, key); }
 
   /// How long work takes at this node now that usually takes so long on one core: less if the node has a size
-  /// with several cores, more while a `slow` step acts. Ask once, when the work begins.
+  /// with several cores, more while a `slow` step acts. Ask once, when the work begins. List the
+  /// timer that ends the work in P::work_timers, so that a pause delays it.
   Duration work(Duration usual) {
     if (frame_->machines != nullptr && frame_->machines->any())
       usual = frame_->machines->scaled(frame_->self, usual);

@@ -316,6 +316,8 @@ template <class P>
   if constexpr (requires { info.resources = P::resources; }) info.resources = P::resources;
   if constexpr (requires { info.stored = P::stored; }) info.stored = P::stored;
   if constexpr (requires { info.deadlines = P::deadlines; }) info.deadlines = P::deadlines;
+  if constexpr (requires { P::work_timers; })
+    for (const auto timer : P::work_timers) info.work_timers.push_back(static_cast<std::uint8_t>(timer));
   if constexpr (requires(const Config& c) { P::reaction(c); })
     info.reaction = [](const void* c) { return P::reaction(*static_cast<const Config*>(c)); };
   if constexpr (requires(const Config& c, const Surroundings& s) { P::memory_bytes(c, s); })

@@ -22,6 +22,7 @@
 //   Hears                  indications of others beside those of the used services
 //   Indications            indications given beside those of the provided services
 //   Timer, timer_names     an enum from 0, and its values' names
+//   work_timers            the timers that end work: they do not advance while the node is paused
 //   Commands, Marks        lists of structs with name, fields() (and, for marks, says)
 //   operations             names of the client operations that it records in the history
 //   measures               what it measures again and again (wait, size); ctx.measure() adds a value

@@ -194,6 +194,8 @@ struct ProtocolInfo {
   std::span<const causes::Resource> resources;
   std::span<const causes::Stored> stored;
   std::span<const causes::Deadline> deadlines;
+  /// The timers that end work, as positions in `timers`. A pause delays them by its length.
+  std::vector<std::uint8_t> work_timers;
   std::vector<Invariant> invariants;
   /// Returns the remoting that these parameters turn on for the whole stack, if any. May be empty.
   ReadFunction<std::optional<RemotingSettings>> remoting;

@@ -1,8 +1,9 @@
 #pragma once
-// Which nodes work slower than usual, and by how much: what a `slow` step does.
+// Which nodes work slower than usual, and by how much: what a `slow` step and a pause do to work.
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -50,7 +51,33 @@ class Slowness {
     for_each(node, [&](const Acting& a) { f(a.fault); });
   }
 
+  /// The node's process stands still from `now` on. Requires that it runs.
+  void pause(NodeId node, LocalTime now) {
+    if (node.index() >= pauses_.size()) pauses_.resize(node.index() + 1);
+    pauses_[node.index()].since = now;
+  }
+  /// Ends the node's pause, and returns when it began. Requires pause().
+  LocalTime resume(NodeId node, LocalTime now) {
+    Pauses& pauses = pauses_[node.index()];
+    const LocalTime since = std::exchange(pauses.since, std::nullopt).value_or(now);
+    pauses.ended += now - since;
+    return since;
+  }
+  /// `now` without the time that the node has spent in pauses.
+  LocalTime running_time(NodeId node, LocalTime now) const {
+    if (node.index() >= pauses_.size()) return now;
+    const Pauses& pauses = pauses_[node.index()];
+    return pauses.since.value_or(now) - pauses.ended;
+  }
+
  private:
+  /// On the node's own clock.
+  struct Pauses {
+    /// The length of those that are over.
+    Duration ended{0};
+    /// Set exactly while the node is paused.
+    std::optional<LocalTime> since;
+  };
   struct Acting {
     FaultId fault;
     std::int64_t factor;
@@ -70,6 +97,8 @@ class Slowness {
   }
 
   std::vector<Acting> acting_;
+  /// By node, up to the last one that was ever paused.
+  std::vector<Pauses> pauses_;
 };
 
 }  // namespace netsplit

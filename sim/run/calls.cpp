@@ -427,13 +427,18 @@ void Calls::start_node(const Parts& parts, NodeId node) {
   after_event(parts, run.current, node);
 }
 
+void Calls::reschedule_timer(RunState& run, ArmedTimer& timer, LayerId layer, NodeId node, std::uint8_t index,
+                             std::uint32_t entry) {
+  const EventId former = timer.event;
+  schedule_timer(run, timer, layer, node, index, entry);
+  if (run.takes_notes())
+    run.note({.kind = NoteKind::renumbered, .job = former.value, .message = timer.event});
+}
+
 void Calls::reschedule_timers(RunState& run, NodeId node) {
   timers_.for_each(run.wiring(), run.group(node), node,
                    [&](LayerId layer, std::uint8_t timer, ArmedTimer& armed, std::uint32_t entry) {
-                     const EventId former = armed.event;
-                     schedule_timer(run, armed, layer, node, timer, entry);
-                     if (run.takes_notes())
-                       run.note({.kind = NoteKind::renumbered, .job = former.value, .message = armed.event});
+                     reschedule_timer(run, armed, layer, node, timer, entry);
                    });
 }
 

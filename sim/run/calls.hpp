@@ -90,6 +90,10 @@ class Calls {
   void clear_timers(const RunState& run, NodeId node);
   /// Finds anew when the node's timers end, after its clock has changed.
   void reschedule_timers(RunState& run, NodeId node);
+  /// Notes for the cause graph that the fault stops the work which the node has begun.
+  void note_stalled_work(RunState& run, NodeId node, FaultId fault) const;
+  /// Delays the node's work timers by the length of a pause that ends now.
+  void delay_work(RunState& run, NodeId node, LocalTime paused_since);
   /// Forgets what was kept for layers of a node that are gone, those from that height on.
   void end_waiting(const Parts& parts, NodeId node, std::uint16_t from_height, Drop why, FaultId fault);
   /// How many events and calls are kept for layers of the node.
@@ -145,6 +149,9 @@ class Calls {
                                                               std::size_t parameter);
   void apply_arm(RunState& run, const Effect& effect, NodeId node, LayerId layer);
   void apply_disarm(RunState& run, const Effect& effect, NodeId node, LayerId layer);
+  /// Replaces the timer's event with one at its deadline.
+  void reschedule_timer(RunState& run, ArmedTimer& timer, LayerId layer, NodeId node, std::uint8_t index,
+                        std::uint32_t entry);
   /// Voids all timers of one layer of a node.
   void clear_timers(const RunState& run, LayerId layer, NodeId node);
   /// `slowed_by`: what made work take longer that the same handler began before.

@@ -132,7 +132,13 @@ void Processors::work_done(RunState& run, Transport& transport, Above above, con
   serve(run, transport, above, event.node);
 }
 
+LocalTime Processors::end_pause(const RunState& run, NodeId node) {
+  return slowness_.resume(node, run.nodes.local(node, run.now()));
+}
+
 void Processors::stop_work(RunState& run, NodeId node) {
+  slowness_.pause(node, run.nodes.local(node, run.now()));
+  if (!run.nodes.has_processor(node)) return;
   Processor& p = processors_[node.index()];
   if (p.doing == Processor::Doing::nothing) return;
   p.left = p.done - run.scheduler.now();

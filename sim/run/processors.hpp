@@ -92,6 +92,8 @@ class Processors {
   void work_done(RunState& run, Transport& transport, Above above, const Event& event);
   /// Interrupts the work of a node that is paused.
   void stop_work(RunState& run, NodeId node);
+  /// Lets the node's running time advance again. Returns when the pause began, on the node's clock.
+  LocalTime end_pause(const RunState& run, NodeId node);
   void go_on_working(RunState& run, Transport& transport, Above above, NodeId node);
   /// Loses what had come and what had not left, with a node that is gone.
   void abandon_work(RunState& run, Transport& transport, NodeId node, bool was_paused, FaultId fault);

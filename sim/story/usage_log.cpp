@@ -34,6 +34,8 @@ void UsageLog::on(const Record& record) {
     case RecordKind::fault_ends:
       return phases_.on(simulation_.step_of(record.fault), record.kind == RecordKind::fault_begins,
                         record.time);
+    case RecordKind::paused:
+    case RecordKind::resumed:
     case RecordKind::crashed:
     case RecordKind::left:
     case RecordKind::stopped_above:
@@ -47,9 +49,15 @@ void UsageLog::change_node(const Record& record) {
   for (auto site = sites_.lower_bound(usage_key(record.node, 0)); site != last; ++site)
     for (const std::size_t entry : site->second.entries) {
       numbers::UsageMeter& meter = meter_at(entry, record.time);
+      const Resource* const declared = entries_[entry].declared;
       if (record.kind == RecordKind::configured) {
         read_capacity(entries_[entry]);
-      } else if (ends_jobs_of(record, entries_[entry].layer)) {
+      } else if (record.kind == RecordKind::paused) {
+        // A job keeps its worker or its connection in a pause, but the processor stands still.
+        if (declared == nullptr || declared->kind == Resource::Kind::processor) meter.pause();
+      } else if (record.kind == RecordKind::resumed || !ends_jobs_of(record, entries_[entry].layer)) {
+        meter.resume();
+      } else {
         meter.clear();
         site->second.jobs.clear();
       }

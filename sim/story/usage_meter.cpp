@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "sim/check/judge.hpp"
 
@@ -22,14 +23,14 @@ void Use::add(const Use& other) {
 
 void UsageMeter::advance(SimTime now, const FaultPhases& phases) {
   for (;;) {
-    for (; !due_.empty() && due_.top().at <= now_; due_.pop()) apply(due_.top());
+    for (; !paused_since_ && !due_.empty() && due_.top().at <= now_; due_.pop()) apply(due_.top());
     if (slice_end_ <= now_) slice_end_ = ++current_slice_ + 1 == kSlices ? kForever : slice_end_ + slice_;
     if (phases.end_of(span_) <= now_) ++span_;
     phase_ = phases.spans()[span_].phase;
     if (phase_ >= phases_.size()) phases_.resize(phase_ + 1);
     if (now_ >= now) return;
     const SimTime bound = std::min(slice_end_, phases.end_of(span_));
-    count_until(std::min(bound, due_.empty() ? now : std::min(now, due_.top().at)));
+    count_until(std::min(bound, due_.empty() || paused_since_ ? now : std::min(now, due_.top().at)));
   }
 }
 
@@ -37,11 +38,12 @@ void UsageMeter::count_until(SimTime until) {
   const auto time = static_cast<double>((until - now_).count());
   now_ = until;
   if (holders_ == 0 && waiting_ == 0) return;
+  const std::int32_t holders = paused_since_ ? 0 : holders_, waiting = waiting_ + holders_ - holders;
   // Jobs keep their places when the capacity shrinks.
-  const Use use{.busy = holders_ >= capacity_ ? time : time * holders_ / capacity_,
-                .queued = time * waiting_,
-                .carried = holders_ > 0 ? time * bytes_per_ns_ : 0,
-                .longest_queue = waiting_,
+  const Use use{.busy = holders >= capacity_ ? time : time * holders / capacity_,
+                .queued = time * waiting,
+                .carried = holders > 0 ? time * bytes_per_ns_ : 0,
+                .longest_queue = waiting,
                 .capacity = capacity_};
   slices_[current_slice_].add(use);
   phases_[phase_].add(use);
@@ -72,8 +74,19 @@ void UsageMeter::book(const Turn& turn) {
   due_.push({netsplit::detail::later(start.at, turn.lasts)});
 }
 
+void UsageMeter::resume() {
+  const Duration paused = now_ - std::exchange(paused_since_, std::nullopt).value_or(now_);
+  if (paused == Duration{0}) return;
+  for (auto before = std::exchange(due_, {}); !before.empty(); before.pop()) {
+    Due due = before.top();
+    due.at = netsplit::detail::later(due.at, paused);
+    due_.push(due);
+  }
+}
+
 void UsageMeter::clear() {
   holders_ = waiting_ = 0;
+  paused_since_.reset();
   due_ = {};
 }
 

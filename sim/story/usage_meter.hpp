@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <queue>
 #include <vector>
 
@@ -47,6 +48,10 @@ class UsageMeter {
   };
   /// Adds a job whose times are known ahead.
   void book(const Turn& turn);
+  /// All jobs wait until resume(), which delays their bookings by the length of the pause.
+  void pause() { paused_since_ = now_; }
+  /// Does nothing without a pause.
+  void resume();
   /// Ends all waits and holds.
   void clear();
   /// Values below 1 count as 1.
@@ -74,6 +79,7 @@ class UsageMeter {
   std::int32_t holders_ = 0, waiting_ = 0, capacity_ = 1;
   double bytes_per_ns_ = 0;
   std::priority_queue<Due> due_;
+  std::optional<SimTime> paused_since_;
   std::vector<Use> slices_, phases_;
 };
 

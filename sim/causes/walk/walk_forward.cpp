@@ -28,20 +28,26 @@ bool is_beside(const Row& row) {
   }
 }
 
-/// A large message that was stalled continues after the pause, or after its sender's last timeout. Returns
-/// that time up to `until`, which may be empty.
-Span sending_after(const Graph& graph, const Row& stalled, SimTime until) {
-  Span rest{Span::Kind::work, stalled.parent, until, until};
-  if (rest.row == kNoRow || graph.rows[rest.row].kind != Row::Kind::take) return rest;
-  const auto sender = graph.senders.find(graph.rows[rest.row].item);
-  if (sender == graph.senders.end()) return rest;
-  if (const auto life = graph.lives.find(stalled.node);
-      stalled.record == RecordKind::parked && life != graph.lives.end()) {
+/// The end of the pause that stalled the row, at the latest `until`.
+SimTime resumption_after(const Graph& graph, const Row& stalled, SimTime until) {
+  if (const auto life = graph.lives.find(stalled.node); life != graph.lives.end())
     for (const RowId id : life->second)
       if (const Row& row = graph.rows[id]; row.record == RecordKind::resumed && row.time >= stalled.time)
-        rest.from = std::min(rest.from, row.time);
-    return rest;
-  }
+        until = std::min(until, row.time);
+  return until;
+}
+
+/// Work or a large message that was stalled continues after the pause, or after its sender's last timeout.
+/// Returns that time up to `until`, which may be empty.
+Span sending_after(const Graph& graph, const Row& stalled, SimTime until) {
+  Span rest{Span::Kind::work, stalled.parent, until, until};
+  if (rest.row == kNoRow) return rest;
+  const Row& before = graph.rows[rest.row];
+  const auto sender = before.kind == Row::Kind::take ? graph.senders.find(before.item) : graph.senders.end();
+  const bool is_sent = sender != graph.senders.end();
+  if (stalled.record == RecordKind::parked && (is_sent || before.kind == Row::Kind::armed))
+    rest.from = resumption_after(graph, stalled, until);
+  if (stalled.record == RecordKind::parked || !is_sent) return rest;
   bool was_stalled = false;
   for (const SenderPhase& phase : sender->second) {
     if (phase.from > until) break;

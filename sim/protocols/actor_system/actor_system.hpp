@@ -64,6 +64,7 @@ struct ActorSystem : acting::ActorHost {
                      Escalated, BreakerOpened, BreakerClosed, DeadLetter, targets::WrongTarget>;
   enum class Timer : std::uint8_t { handled, call, restart, reset, thread };
   static constexpr std::string_view timer_names[] = {"handled", "call", "restart", "reset", "thread"};
+  static constexpr Timer work_timers[] = {Timer::handled};
   enum Awaited : std::uint8_t { kActor, kThread, kRestart };
   static constexpr causes::Resource resources[] = {
       {.name = "actor",

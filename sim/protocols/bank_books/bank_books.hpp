@@ -92,6 +92,7 @@ struct BankBooks {
   using Marks = List<MoneyCreated, MoneyLost>;
   enum class Timer : std::uint8_t { refresh, read };
   static constexpr std::string_view timer_names[] = {"refresh", "read"};
+  static constexpr Timer work_timers[] = {Timer::read};
   static constexpr Measure measures[] = {{"lag",
                                           Unit::duration,
                                           {"time from an event until the books show it",

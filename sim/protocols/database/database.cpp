@@ -168,7 +168,7 @@ void Database::on_message(Ctx& ctx, NodeId client, const Query& query) {
   ctx.disarm(Timer::idle, About{found->first});
   const bool is_commit = query.statement.verb == Verb::commit;
   const Duration work = is_commit ? Duration{0} : ctx.work(draw(ctx.config().query, ctx.random().unit()));
-  const Duration done = processor_.add(ctx.now(), work);
+  const Duration done = processor_.add(ctx.running_time(), work);
   const auto scope = ctx.book(kProcessor, {done, work});
   ctx.arm(Timer::query, done, About{found->first});
 }
@@ -201,7 +201,7 @@ void Database::on_timer(Ctx& ctx, Timer timer, About subject) {
       ctx.mark(Recovered{});
       break;
     case Timer::keepalive: probe_idle_connection(ctx, subject); break;
-    case Timer::load: load_.sample(processor_, ctx.now()); break;
+    case Timer::load: load_.sample(processor_, ctx.running_time()); break;
   }
   wake(ctx);
 }

@@ -100,6 +100,7 @@ struct Database : SharedProcessor {
   };
   static constexpr std::string_view timer_names[] = {
       "query", "deadlock", "lock-timeout", "idle", "flush", "checkpoint", "recovery", "load", "keepalive"};
+  static constexpr Timer work_timers[] = {Timer::query, Timer::recovery};
   enum Awaited : std::uint8_t { kProcessor, kRowLock, kTableLock, kDisk };
   static constexpr causes::Resource resources[] = {
       {.name = "processor",

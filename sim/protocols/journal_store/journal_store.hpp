@@ -102,6 +102,7 @@ struct JournalStore : EventLog {
   using Marks = List<Unsynced, ShortPast>;
   enum class Timer : std::uint8_t { written, sync, read };
   static constexpr std::string_view timer_names[] = {"written", "sync", "read"};
+  static constexpr Timer work_timers[] = {Timer::read};
   static constexpr Total totals[] = {
       {"events.refused",
        Unit::none,

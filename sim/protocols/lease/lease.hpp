@@ -74,6 +74,7 @@ struct Lease {
   using Marks = List<LeaseGranted, LeaseRefused>;
   enum class Timer : std::uint8_t { answer };
   static constexpr std::string_view timer_names[] = {"answer"};
+  static constexpr Timer work_timers[] = {Timer::answer};
   enum Remembered : std::uint8_t { kOwner };
   static constexpr causes::Stored stored[] = {
       {.name = "owner", .says = {"{peer} holds the lease", "{peer} tiene la concesión"}}};

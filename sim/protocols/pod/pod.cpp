@@ -112,9 +112,9 @@ void Pod::on_leave(Ctx& ctx) {
 
 void Pod::on_message(Ctx& ctx, NodeId from, const pods::AskUse&) {
   if (!is_measured_) return;
-  count_work(ctx.now());
-  ctx.send(from,
-           pods::UseIs{used_, available_, work_.requests, work_.working < work_.workers ? work_.waiting : 0});
+  count_work(ctx.running_time());
+  ctx.send(from, pods::UseIs{used_, ctx.now() - runs_since_, work_.requests,
+                             work_.working < work_.workers ? work_.waiting : 0});
 }
 
 void Pod::on_timer(Ctx& ctx, Timer timer, About subject) {
@@ -164,8 +164,9 @@ void Pod::start_container(Ctx& ctx) {
 }
 
 void Pod::run(Ctx& ctx) {
-  used_ = available_ = Duration{0};
-  work_counted_ = ctx.now();
+  used_ = Duration{0};
+  runs_since_ = ctx.now();
+  work_counted_ = ctx.running_time();
   // A start-up may end during the preStop hook.
   if (stage_ != Stage::stopping) stage_ = Stage::running;
   is_process_ready_ = has_process_ = true;
@@ -272,7 +273,6 @@ void Pod::count_work(LocalTime now) {
   const Duration time = now - work_counted_;
   // In this order no product is too large, however many workers there are.
   used_ += time / work_.workers * work_.working + time % work_.workers * work_.working / work_.workers;
-  available_ += time;
   work_counted_ = now;
 }
 

@@ -231,8 +231,9 @@ struct Pod : Container, k8s::OwnPod {
   /// Whether the container says what it does.
   bool is_measured_ = false;
   ContainerWork work_;
-  LocalTime work_counted_{};
-  Duration used_{0}, available_{0};
+  /// The first is a running time: a paused process uses no processor.
+  LocalTime work_counted_{}, runs_since_{};
+  Duration used_{0};
   /// By kind.
   std::array<Probing, 3> probes_{Probing{ProbeResult(true)}, Probing{ProbeResult(false)},
                                  Probing{ProbeResult(true)}};

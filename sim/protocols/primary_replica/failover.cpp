@@ -57,6 +57,7 @@ void PrimaryReplica::on_timer(Ctx& ctx, Timer timer, About subject) {
     case Timer::flush: return flush(ctx);
     case Timer::own_writes: return stop_reading(ctx, subject.operation());
     case Timer::apply: return end_apply(ctx);
+    case Timer::copy: return send_copies(ctx);
     case Timer::start: return finish_launch(ctx);
     case Timer::watchdog:
       return halt(
@@ -88,9 +89,15 @@ void PrimaryReplica::lead(Ctx& ctx) {
   if (durable.supervisor != kNobody) admin::reply(ctx, durable.supervisor, admin::Ready{});
 }
 
+void PrimaryReplica::end_copies(Ctx& ctx) {
+  if (primary() == nullptr) return;
+  for (const auto& [replica, agreed] : std::exchange(primary()->copying, {})) ctx.close(replica, kLogLane);
+}
+
 void PrimaryReplica::close_log(Ctx& ctx) {
   for (const auto& [node, replica] : standbys()) ctx.close(node, kLogLane);
   if (Standbys* const connected = own_standbys()) connected->clear();
+  end_copies(ctx);
   if (durable.follows != ctx.self()) ctx.close(durable.follows, kLogLane);
   if (Replica* const own = replica()) own->link = Replica::Link::none;
 }

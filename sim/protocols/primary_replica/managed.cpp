@@ -60,6 +60,7 @@ void PrimaryReplica::halt(Ctx& ctx, const admin::Halt& order, const Text& why) {
   if (ctx.config().engine == Engine::redis)
     for (const NodeId manager : ctx.peers<admin::Reports>())
       ctx.close(manager, admin::lane_between(manager, ctx.self()));
+  end_copies(ctx);
   become_stopping(order);
   finish_halt(ctx);
 }

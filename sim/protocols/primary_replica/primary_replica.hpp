@@ -93,6 +93,8 @@ struct PrimaryReplica {
     /// 0: the limit of TCP.
     Duration connect_timeout{0};
     Duration min_replicas_max_lag = std::chrono::seconds{10};
+    /// Only for Redis. Source: redis.conf of Redis 7, repl-diskless-sync-delay.
+    Duration full_copy_delay = std::chrono::seconds{5};
     Duration reconnects_after() const;
     static void fields(Fields<Config>& f);
   };
@@ -124,9 +126,21 @@ struct PrimaryReplica {
       List<Promoted, Demoted, Fenced, Disconnected, Followed, Rewound, StayedOut, FellBack, WaitsAgain,
            LeftBehind, Forgot, LacksReplicas, HasReplicas, Stopped, Started, RefusesWrites, StartsEmpty>;
   using Commands = List<failover::Promote, failover::Follow, Kill, Start>;
-  enum class Timer : std::uint8_t { alive, connect, apply, late, lease, flush, own_writes, start, watchdog };
-  static constexpr std::string_view timer_names[] = {"alive", "connect",    "apply", "late",    "lease",
-                                                     "flush", "own-writes", "start", "watchdog"};
+  enum class Timer : std::uint8_t {
+    alive,
+    connect,
+    apply,
+    late,
+    lease,
+    flush,
+    own_writes,
+    start,
+    watchdog,
+    copy
+  };
+  static constexpr std::string_view timer_names[] = {"alive", "connect",    "apply", "late",     "lease",
+                                                     "flush", "own-writes", "start", "watchdog", "copy"};
+  static constexpr Timer work_timers[] = {Timer::start};
   enum Awaited : std::uint8_t { kConfirmation, kOwnWrite, kApplier };
   static constexpr causes::Resource resources[] = {
       {.name = "confirmation",
@@ -291,6 +305,11 @@ struct PrimaryReplica {
   /// Whether a worker may begin with the next write.
   bool may_apply_next(Ctx& ctx) const;
   void end_apply(Ctx& ctx);
+  void stream_to(Ctx& ctx, NodeId replica, Index agreed);
+  void send_copies(Ctx& ctx);
+  /// Closes the connections of the replicas that wait for a full copy.
+  void end_copies(Ctx& ctx);
+  void delay_applying(const Ctx& ctx);
   void apply_one(Ctx& ctx);
   void report(Ctx& ctx) const;
 
@@ -323,6 +342,8 @@ struct PrimaryReplica {
   LocalTime asked_at_{};
   /// When each write that a worker is at will be done, in their order.
   std::deque<LocalTime> applying_;
+  /// The node's time in pauses that `applying_` already includes.
+  Duration paused_before_{0};
   /// The place of each client's last write that went through this replica.
   std::map<NodeId, Index> written_;
   std::vector<Reading> reading_;

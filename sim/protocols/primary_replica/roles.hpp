@@ -61,6 +61,9 @@ struct Primary {
   bool waits = true;
   /// The timer for the first waiting write runs.
   bool is_timed = false;
+  /// The connected replicas that wait for a full copy, with the last write that they share. None is among
+  /// `standbys`, and the timer `copy` runs while there is one.
+  std::map<NodeId, Index> copying{};
 };
 
 /// A clean stop lasts until the standbys have the whole log.

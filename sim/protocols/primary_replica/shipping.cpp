@@ -3,6 +3,7 @@
 #include "sim/protocols/primary_replica/primary_replica.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/base/display.hpp"
 #include "sim/base/invariant.hpp"
@@ -70,6 +71,7 @@ void PrimaryReplica::on_connected(Ctx& ctx, NodeId peer, Lane lane) {
 
 void PrimaryReplica::on_ended(Ctx& ctx, NodeId peer, Lane lane, ConnectionEnd why) {
   if (lane != kLogLane) return;
+  if (primary() != nullptr) primary()->copying.erase(peer);
   // With fewer replicas others may take their places, or those that are left may be too few.
   Standbys* const connected = own_standbys();
   if (const auto lost = connected != nullptr ? connected->extract(peer) : Standbys::node_type{};
@@ -121,9 +123,28 @@ void PrimaryReplica::on_message(Ctx& ctx, NodeId from, const StartStreaming& sta
   if (primary() == nullptr) return ctx.close(from, kLogLane);
   const Index agreed = durable.log.agrees_with(start.runs).value_or(Index{});
   if (has_expired(ctx, agreed)) return ctx.send(from, Expired{flushed().value - agreed.value}, kLogLane);
-  primary()->standbys[from] = {agreed, Index{}, flushed(), ctx.now()};
-  primary()->absent.erase(from);
-  ship(ctx, from, agreed);
+  // Redis cannot continue the stream of a replica with writes that it lacks. Source: replication.c,
+  // masterTryPartialResynchronization.
+  const bool has_diverged = !start.runs.empty() && start.runs.back().last > agreed;
+  const Duration delay = ctx.config().full_copy_delay;
+  if (!has_diverged || ctx.config().engine != Engine::redis || delay == Duration{0})
+    return stream_to(ctx, from, agreed);
+  // The delay lets further replicas share the copy.
+  if (primary()->copying.empty()) ctx.arm(Timer::copy, delay);
+  primary()->standbys.erase(from);
+  primary()->copying[from] = agreed;
+}
+
+void PrimaryReplica::stream_to(Ctx& ctx, NodeId replica, Index agreed) {
+  primary()->copying.erase(replica);
+  primary()->standbys[replica] = {agreed, Index{}, flushed(), ctx.now()};
+  primary()->absent.erase(replica);
+  ship(ctx, replica, agreed);
+}
+
+void PrimaryReplica::send_copies(Ctx& ctx) {
+  if (primary() == nullptr) return;
+  for (const auto& [replica, agreed] : std::exchange(primary()->copying, {})) stream_to(ctx, replica, agreed);
 }
 
 /// A replica that has nothing gets a copy of the database, not the log.
@@ -254,6 +275,7 @@ void PrimaryReplica::apply(Ctx& ctx) {
     const auto scope =
         config.apply_delay == Duration{0} ? ctx.take(kApplier, job_of_write(before)) : causes::Scope(nullptr);
     if (config.apply_delay == Duration{0}) ctx.put_aside(job_of_write(before));
+    delay_applying(ctx);
     const LocalTime done = ctx.now() + std::max(delay, Duration{0}) + takes;
     // A worker that is done early waits. Source: MySQL, replica_preserve_commit_order.
     applying_.push_back(applying_.empty() ? done : std::max(done, applying_.back()));
@@ -268,7 +290,17 @@ void PrimaryReplica::apply(Ctx& ctx) {
   if (state() == admin::State::promoting && durable.log.committed() == durable.log.last()) lead(ctx);
 }
 
+/// A pause delays the workers' writes. A worker that sleeps through `apply-delay` wakes on time.
+void PrimaryReplica::delay_applying(const Ctx& ctx) {
+  const Duration paused = ctx.now() - ctx.running_time();
+  const Duration delay = paused - std::exchange(paused_before_, paused);
+  if (delay == Duration{0} || ctx.config().apply_delay > Duration{0}) return;
+  for (LocalTime& done : applying_) done += delay;
+}
+
 void PrimaryReplica::end_apply(Ctx& ctx) {
+  delay_applying(ctx);
+  if (applying_.front() > ctx.now()) return ctx.arm(Timer::apply, applying_.front() - ctx.now());
   do {
     applying_.pop_front();
     // The write that the worker was at may have been dropped meanwhile.

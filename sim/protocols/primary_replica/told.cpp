@@ -122,6 +122,10 @@ void PrimaryReplica::Config::fields(Fields<Config>& f) {
   f("connect-timeout", &Config::connect_timeout,
     {"time after which a replica with a failover manager gives up an attempt to connect; 0s: the limit of TCP",
      "tiempo tras el que una réplica con gestor del relevo abandona un intento de conexión; 0s: el límite de TCP"});
+  f("full-copy-delay", &Config::full_copy_delay,
+    {"with Redis: how long a replica waits for a full copy, if it has writes that its new primary lacks",
+     "con Redis: cuánto espera una réplica una copia completa, si tiene escrituras que le faltan a su nuevo primario"})
+      .synonyms("repl-diskless-sync-delay");
 }
 
 std::vector<UserText> PrimaryReplica::refuse(const Config& config, const Surroundings& around) {

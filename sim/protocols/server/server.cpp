@@ -314,8 +314,8 @@ void Server::answer(Ctx& ctx, const Job& job, serving::Result result) const {
 
 void Server::meter(Ctx& ctx) const {
   if (const auto pod = ctx.use<Container>())
-    pod->work_is(ctx.now(), {busy_ - asking_, std::max(ctx.config().workers, busy_), requests(),
-                             static_cast<std::uint32_t>(waiting_.size())});
+    pod->work_is(ctx.running_time(), {busy_ - asking_, std::max(ctx.config().workers, busy_), requests(),
+                                      static_cast<std::uint32_t>(waiting_.size())});
 }
 
 void Server::count_line(LocalTime now) {

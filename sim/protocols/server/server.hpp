@@ -76,6 +76,7 @@ struct Server {
                      DependencyCalled, DependencyStillSkipped>;
   enum class Timer : std::uint8_t { done, dependency, breaker };
   static constexpr std::string_view timer_names[] = {"service-done", "dependency", "breaker"};
+  static constexpr Timer work_timers[] = {Timer::done};
   enum Awaited : std::uint8_t { kWorker };
   static constexpr causes::Resource resources[] = {{.name = "worker",
                                                     .says = {"a worker", "un trabajador"},

@@ -154,7 +154,7 @@ void Service::on_timer(Ctx& ctx, Timer timer, About subject) {
       pools_.at(subject.node()).is_filling = false;
       fill(ctx, subject.node());
       break;
-    case Timer::load: load_.sample(processor(ctx), ctx.now()); break;
+    case Timer::load: load_.sample(processor(ctx), ctx.running_time()); break;
   }
   drive(ctx);
 }
@@ -179,7 +179,7 @@ void Service::drive(Ctx& ctx) {
     if (!ready_.empty() && ready_.back() == id) ctx.put_aside(id);
   }
   if (const auto pod = ctx.use<Container>())
-    pod->work_is(ctx.now(), {computing_ > 0 ? 1U : 0U, 1, static_cast<std::uint32_t>(jobs_.size())});
+    pod->work_is(ctx.running_time(), {computing_ > 0 ? 1U : 0U, 1, static_cast<std::uint32_t>(jobs_.size())});
   if (is_closing_ && jobs_.empty()) ctx.allow_exit();
 }
 
@@ -194,7 +194,7 @@ void Service::advance(Ctx& ctx, JobId id) {
     const Duration usual = draw(work->takes, ctx.random().unit()), takes = ctx.work(usual);
     if (takes > usual) retry_load_.note_slow_work();
     job.stopwatch.work(takes);
-    const Duration done = processor(ctx).add(ctx.now(), takes);
+    const Duration done = processor(ctx).add(ctx.running_time(), takes);
     const auto scope = ctx.book(kProcessor, {done, takes});
     ctx.arm(Timer::work, done, About{id});
   } else if (std::holds_alternative<Call>(step)) {

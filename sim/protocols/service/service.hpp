@@ -68,6 +68,7 @@ struct Service {
   static constexpr std::string_view timer_names[] = {"work", "call",  "retry", "breaker",
                                                      "pool", "query", "lease", "lease-timeout",
                                                      "load", "login", "refill"};
+  static constexpr Timer work_timers[] = {Timer::work};
   enum Awaited : std::uint8_t { kWorker, kProcessor, kConnection, kBulkhead, kLease };
   static constexpr causes::Resource resources[] = {
       {.name = "worker", .says = {"a worker", "un trabajador"}, .capacity = "workers", .places = "queue"},

@@ -129,7 +129,7 @@ struct Container {
   using Requests = List<ProbeAnswer>;
 
   virtual ~Container() = default;
-  /// Call it whenever the work changes.
+  /// Call it whenever the work changes. `now` is Context::running_time().
   virtual void work_is(LocalTime now, const ContainerWork& work) = 0;
 };
 

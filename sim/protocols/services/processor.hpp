@@ -10,7 +10,7 @@
 
 namespace netsplit {
 
-/// Does one piece of work at a time, in order of arrival. A value.
+/// Does one piece of work at a time, in order of arrival. `now` is Context::running_time(). A value.
 class WorkQueue {
  public:
   /// Queues work, and returns the time until it is done.

@@ -52,6 +52,7 @@ struct ShardedStore {
   using Commands = List<sharded_store::TakeShard, sharded_store::GiveUpShard>;
   enum class Timer : std::uint8_t { served, batch, wish, keeper, second };
   static constexpr std::string_view timer_names[] = {"served", "batch", "wish", "keeper", "second"};
+  static constexpr Timer work_timers[] = {Timer::served};
   enum Awaited : std::uint8_t { kWorker, kKey };
   static constexpr causes::Resource resources[] = {
       {.name = "worker", .says = {"a worker", "un trabajador"}},

@@ -103,6 +103,7 @@ void Faults::drop_process_state(const Parts& parts, NodeId node, Drop why, Fault
   RunState& run = parts.run;
   const bool was_paused = run.nodes.is_paused(node);
   run.nodes.set_paused(node, false);
+  if (was_paused) parts.processors.end_pause(run, node);
   run.stacks.touch_all();
   parts.calls.forget_process(run, node);
   if (run.nodes.has_processor(node))

@@ -17,7 +17,8 @@ void Faults::pause(const Parts& parts, NodeId node, FaultId fault) {
   run.nodes.set_paused(node, true);
   run.stacks.touch_all();
   run.paused[node].by = fault;
-  if (run.nodes.has_processor(node)) parts.processors.stop_work(run, node);
+  parts.processors.stop_work(run, node);
+  if (run.takes_notes()) parts.calls.note_stalled_work(run, node, fault);
 }
 
 void Faults::resume(const Parts& parts, NodeId node, FaultId fault) {
@@ -31,6 +32,7 @@ void Faults::resume(const Parts& parts, NodeId node, FaultId fault) {
   const EventId step = run.current;
   const std::vector<Event> events = std::move(run.paused[node].events);
   run.paused.erase(node);
+  parts.calls.delay_work(run, node, parts.processors.end_pause(run, node));
   parts.calls.make_postponed(parts, node);
   if (run.nodes.has_processor(node)) parts.processors.go_on_working(run, parts.transport, parts.above, node);
   // They come before everything else of this instant, in the order in which they came in. What they send is
