@@ -7,6 +7,8 @@
 #include "sim/batch/conditions.hpp"
 #include "sim/batch/ranking.hpp"
 #include "sim/clusters/advice/subject.hpp"
+#include "sim/clusters/config/changes.hpp"
+#include "sim/clusters/config/discovery.hpp"
 
 namespace netsplit::advice {
 
@@ -15,6 +17,14 @@ std::string parameter_of(std::string_view setting) {
   const std::string_view last = name.substr(name.find_last_of("./") + 1);
   if (last == "strategy" || last == "stable-after") return fmt::format("split-brain.{}", last);
   return std::string(name);
+}
+
+config::Parameters with_set(config::Parameters settings, std::string_view set) {
+  const std::string parameter = parameter_of(set), value(set.substr(set.find('=') + 1));
+  if (parameter != kStrategyParameter) return config::with_value(std::move(settings), parameter, value);
+  config::Parameters chosen = config::split_choice(value);
+  chosen.values = std::move(settings.values);
+  return chosen;
 }
 
 std::vector<Candidate> candidates_of(const Study& study, const batch::Prepared& prepared) {

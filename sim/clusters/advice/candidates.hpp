@@ -9,6 +9,7 @@
 
 #include "sim/batch/prepare.hpp"
 #include "sim/clusters/advice/study.hpp"
+#include "sim/clusters/config/settings.hpp"
 
 namespace netsplit::advice {
 
@@ -18,6 +19,8 @@ inline constexpr std::string_view kStrategyParameter = batch::kStrategiesAxis,
 /// Returns the parameter that a setting or an axis changes: "stable-after=7s" changes kStableAfterParameter.
 std::string parameter_of(std::string_view setting);
 
+/// Applies a value of --set. Strings end here: all other code reads the result.
+config::Parameters with_set(config::Parameters settings, std::string_view set);
 /// Whether the plan sets or varies the parameter.
 bool mentions(const batch::Plan& plan, std::string_view parameter);
 
@@ -29,9 +32,6 @@ enum class Availability : std::uint8_t {
   own,  ///< a strategy of this program, which Akka and Pekko lack
 };
 
-/// Values by their parameters, as for --set.
-using Settings = std::map<std::string, std::string, std::less<>>;
-
 struct Candidate {
   /// "static-quorum 5"
   std::string strategy;
@@ -39,8 +39,7 @@ struct Candidate {
   std::vector<std::pair<std::string, std::string>> timeouts;
   /// Tells it from the other candidates: "keep-majority", "keep-majority 45s".
   std::string label;
-  /// All its settings by their parameters.
-  Settings settings;
+  config::Parameters settings;
   Availability availability = Availability::available;
   /// The distance from the defaults.
   std::size_t changes = 0;

@@ -50,7 +50,7 @@ Json row_json(const Advice& advice, RowIndex r, const batch::Prepared& prepared,
     return evidence ? Json(advice.study.faults[evidence->fault].name) : Json();
   };
   Json settings = Json::object(), cells = Json::object();
-  for (const auto& [parameter, value] : row.candidate.settings)
+  for (const auto& [parameter, value] : row.candidate.settings.by_parameter())
     if (!parameter.starts_with('/')) settings.add(parameter, value);
   for (const FaultIndex f : row.cells.ids())
     if (const Cell& cell = row.cells[f]; cell.worst)

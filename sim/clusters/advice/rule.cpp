@@ -358,8 +358,7 @@ std::optional<RowIndex> present_row(const Advice& advice) {
   if (advice.is_review()) return kOwnRow;
   const auto rows = rows_that(advice, [&](const Assessment& row) {
     return std::ranges::all_of(advice.study.present, [&](const std::string& set) {
-      const auto own = row.candidate.settings.find(parameter_of(set));
-      return own != row.candidate.settings.end() && own->second == set.substr(set.find('=') + 1);
+      return with_set(row.candidate.settings, set) == row.candidate.settings;
     });
   });
   if (advice.study.present.empty() || rows.empty()) return {};

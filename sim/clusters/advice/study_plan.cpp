@@ -210,14 +210,16 @@ void add_scenarios(const Campaign& campaign, const StudyOptions& options, batch:
   if (!options.keeps_seeds) plan.seeds = {1, seeds_for(campaign)};
 }
 
-void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
+std::optional<Study> add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
   const Cluster& cluster = campaign.cluster;
   Study study = describe_study(campaign);
   add_scenarios(campaign, options, plan);
   subject_of(study.system).add_axes(cluster, study, plan);
-  if (plan.scenarios.size() == 1 && !options.is_for_review) return;
+  if (plan.scenarios.size() == 1 && !options.is_for_review) return {};
   for (const std::string& measure : measures_of(study)) plan.measures.push_back(measure);
   plan.study = to_json(study);
+  study.names = campaign.request.names;
+  return study;
 }
 
 void add_present_settings(const std::vector<std::string>& sets, const std::vector<std::string>& kept,

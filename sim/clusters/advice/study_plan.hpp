@@ -37,7 +37,7 @@ void add_scenarios(const Campaign& campaign, const StudyOptions& options, batch:
 
 /// Adds the scenarios and the study. Also adds strategies and timeouts, unless the plan sets them. A single
 /// scenario gets no study.
-void add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
+std::optional<Study> add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
 
 /// Adds the user's present settings. The value of a parameter that the study varies competes with the others.
 /// Any other applies to all rows. The plan's own settings, and the axes that `kept` names, stay as they are.

@@ -2,13 +2,25 @@
 
 namespace netsplit::advice {
 
+std::array<std::string, 2> fault_measures(const Trial& trial) {
+  return {"began(" + trial.step + ")", "ended(" + trial.step + ")"};
+}
+
+Duration MeasuredRun::fault_start(const Trial& trial) const { return time(fault_measures(trial).front()); }
+
+std::optional<Duration> MeasuredRun::fault_length(const Trial& trial) const {
+  return value(fault_measures(trial).back()).transform([&](std::int64_t end) {
+    return Duration{end} - fault_start(trial);
+  });
+}
+
 void Subject::check_size(const ClusterRequest&) const {}
 
 void Subject::complete(const ClusterRequest&, Cluster&) const {}
 
-std::vector<std::string> Subject::sets_for(const Settings& settings, const Fault&, const Trial&,
+std::vector<std::string> Subject::sets_for(const config::Parameters& settings, const Fault&, const Trial&,
                                            const Json&) const {
-  return parameters(settings).sets("");
+  return settings.sets("");
 }
 
 std::string_view Subject::ending_key(const Outcome& outcome) const {
@@ -22,15 +34,6 @@ UserText Subject::manager(const Cluster&) const { return {}; }
 CommitPath Subject::commit_path(const Candidate&) const { return CommitPath::local; }
 
 std::string Subject::needs(const Advice&, Language) const { return ""; }
-
-Settings settings_of(const config::Parameters& parameters) {
-  Settings settings;
-  for (const std::string& set : parameters.sets(""))
-    settings[parameter_of(set)] = set.substr(set.find('=') + 1);
-  return settings;
-}
-
-config::Parameters Subject::parameters(const Settings& settings) const { return {.values = settings}; }
 
 std::size_t Subject::passing_warnings(const Candidate&, const Trial&, const Study&) const { return 0; }
 

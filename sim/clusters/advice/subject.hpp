@@ -3,6 +3,7 @@
 // through this interface.
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <memory>
 #include <span>
@@ -31,11 +32,20 @@ struct MeasuredRun {
   RunEnding ending;
   /// Returns a measure of the plan in its base unit. Nothing if the run has no value.
   std::function<std::optional<std::int64_t>(std::string_view)> value;
+
+  /// 0 if the run has no value.
+  Duration time(std::string_view measure) const { return Duration{value(measure).value_or(0)}; }
+  /// These two require that the plan has fault_measures().
+  Duration fault_start(const Trial& trial) const;
+  /// Nothing if the fault did not end.
+  std::optional<Duration> fault_length(const Trial& trial) const;
 };
+/// The measures for the start and the end of a trial's fault.
+std::array<std::string, 2> fault_measures(const Trial& trial);
 
 /// A change of one setting that may remove a risk.
 struct Variation {
-  Settings settings;
+  config::Parameters settings;
   /// It only returns to a default or slows a rollout. If it prevents a split brain, it becomes a part of the
   /// recommendation.
   bool is_repair = false;
@@ -176,8 +186,8 @@ class Subject {
   /// The preferred one is first.
   virtual std::vector<Variation> variations(const Candidate& candidate, const Study& study) const = 0;
   /// Turns settings into values of --set for one scenario. Leaves out those that do not affect its fault.
-  virtual std::vector<std::string> sets_for(const Settings& settings, const Fault& fault, const Trial& trial,
-                                            const Json& scenario) const;
+  virtual std::vector<std::string> sets_for(const config::Parameters& settings, const Fault& fault,
+                                            const Trial& trial, const Json& scenario) const;
 
   /// "all stop", "3 of 9 left".
   virtual UserText ending(const Outcome& outcome, const Study& study) const = 0;
@@ -198,11 +208,10 @@ class Subject {
   virtual std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,
                                                  const Study& study) const = 0;
   /// The keys of those lines. `from` is null if the cluster's present settings are not known.
-  virtual KeyChanges key_changes(const Settings& to, const Settings* from, const Study& study) const = 0;
+  virtual KeyChanges key_changes(const config::Parameters& to, const config::Parameters* from,
+                                 const Study& study) const = 0;
   /// The same change in a few words.
   virtual std::string change(const Candidate& to, const Candidate& from, const Study& study) const = 0;
-  /// The settings as the readers of the system's files give them.
-  virtual config::Parameters parameters(const Settings& settings) const;
   /// How many of a trial's warnings are only about the further members of a rollout. They are its last ones.
   virtual std::size_t passing_warnings(const Candidate& candidate, const Trial& trial,
                                        const Study& study) const;
@@ -226,9 +235,6 @@ class Subject {
  private:
   Profile profile_;
 };
-
-/// The reverse of Subject::parameters().
-Settings settings_of(const config::Parameters& parameters);
 
 /// Returns Study::system for a member with this address, such as "akka://shop@10.0.0.1:2552".
 std::string system_at(std::string_view address);

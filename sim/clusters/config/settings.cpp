@@ -38,11 +38,22 @@ std::vector<std::string> Parameters::sets(std::string_view referee) const {
   std::vector<std::string> all;
   Values others = values;
   if (!strategy.empty()) {
-    all.push_back("split-brain.strategy=" + strategy_value(referee));
+    all.push_back(fmt::format("{}={}", kStrategy, strategy_value(referee)));
     others.emplace(kStableAfter, default_of(kStableAfter));
   }
   for (const auto& [parameter, value] : others) all.push_back(fmt::format("{}={}", parameter, value));
   return all;
+}
+
+Values Parameters::by_parameter() const {
+  Values all = values;
+  if (!strategy.empty()) all.insert({{kStrategy, strategy_value("")}, {kStableAfter, text(kStableAfter)}});
+  return all;
+}
+
+std::string Parameters::text(std::string_view parameter) const {
+  const auto found = values.find(parameter);
+  return found == values.end() ? std::string(default_of(parameter)) : found->second;
 }
 
 double Parameters::seconds(std::string_view parameter, double by_default) const {

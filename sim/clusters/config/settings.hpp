@@ -22,7 +22,7 @@ using Values = std::map<std::string, std::string, std::less<>>;
 inline constexpr const char *kStableAfter = "split-brain.stable-after", *kTickTime = "beam.net-ticktime",
                             *kPreventOverlap = "beam.prevent-overlapping-partitions";
 
-inline constexpr const char* kUseLease = "singleton.use-lease";
+inline constexpr const char *kStrategy = "split-brain.strategy", *kUseLease = "singleton.use-lease";
 /// A proposed change can have these two. They apply only to members in pods.
 inline constexpr const char *kDiscovery = "restarts.discovery", *kPreStop = "restarts.pre-stop";
 
@@ -39,6 +39,10 @@ struct Parameters {
   std::string strategy_value(std::string_view referee) const;
   /// All of them as for --set.
   std::vector<std::string> sets(std::string_view referee) const;
+  /// The same by parameter.
+  Values by_parameter() const;
+  /// Returns a parameter as --set takes it, or the protocol's default.
+  std::string text(std::string_view parameter) const;
   /// Returns a parameter that is a time, in seconds. If it is left out, the protocol's default counts.
   double seconds(std::string_view parameter) const;
   /// The same with another default.

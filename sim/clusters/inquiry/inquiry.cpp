@@ -98,13 +98,14 @@ void Inquiry::begin_comparison(const LoadedPrograms& programs) {
   advice::Cluster cluster = advice::read_cluster(request_.cluster);
   cluster.programs = programs;
   batch::Plan plan;
-  advice::add_study(advice::campaign_for(request_.cluster, cluster, {}), {}, plan);
+  const advice::Campaign campaign = advice::campaign_for(request_.cluster, cluster, {});
+  advice::Study study = advice::add_study(campaign, {.is_for_review = true}, plan).value();
   Problems problems;
   own_plan_ = batch::prepare(std::move(plan), registry_, problems);
   if (!own_plan_) throw BadInput(std::move(problems));
   prepared_ = &*own_plan_;
-  pending_.search = std::make_shared<advice::Search>(review::study_in(*prepared_, request_.cluster.names),
-                                                     *prepared_, registry_, advice::SearchOptions{});
+  pending_.search =
+      std::make_shared<advice::Search>(std::move(study), *prepared_, registry_, advice::SearchOptions{});
 }
 
 void Inquiry::begin_review(const LoadedPrograms& programs) {

@@ -40,8 +40,9 @@ constexpr Text kNeedsUpgrade{
 std::vector<Parameters> alternatives_to(const Parameters& own, Parameters defaults,
                                         const advice::Study& study, const advice::Cluster& cluster) {
   const double now = own.seconds(config::kStableAfter);
-  const double enough = std::max(
-      {now, 20.0, 5 * std::ceil(advice::in_seconds(advice::safe_pause(cluster.longest_pause)) / 10)});
+  const double enough =
+      std::max({now, defaults.seconds(config::kStableAfter),
+                5 * std::ceil(advice::in_seconds(advice::safe_pause(cluster.longest_pause)) / 10)});
   const auto waiting = [](const Parameters& base, double seconds) {
     return config::with_value(base, config::kStableAfter, fmt::format("{}s", seconds));
   };
@@ -89,8 +90,8 @@ class AkkaReviewer {
     for (const auto& [parameter, value] : own.values)
       if (parameter.starts_with("membership.") && !parameter.ends_with("-interval"))
         defaults_.values[parameter] = value;
-    examination_ = std::make_shared<Examination>(Examination{prepare(own)});
-    advice::Study study = study_in(examination_->prepared, names());
+    examination_ = std::make_shared<Examination>(prepare(own));
+    advice::Study study = examination_->advice.study;
     study.system = review_.settings.product.name();
     study.has_lease =
         study.has_lease || own.strategy == "lease-majority" || own.values.contains(config::kUseLease);
@@ -121,7 +122,7 @@ class AkkaReviewer {
  private:
   const config::FieldNames& names() const { return campaign_.request.names; }
 
-  batch::Prepared prepare(const Parameters& own) const {
+  Examination prepare(const Parameters& own) const {
     // The smallest cluster of a range must come up too.
     if (const auto sizes = advice::requests_by_size(campaign_.request); sizes.size() > 1) {
       config::Settings copy = review_.settings;
@@ -134,13 +135,13 @@ class AkkaReviewer {
     advice::SearchOptions options{.keeps_rows = options_.is_exhaustive,
                                   .is_exhaustive = options_.is_exhaustive,
                                   .purpose = advice::Purpose::review,
-                                  .defaults = advice::settings_of(defaults_)};
+                                  .defaults = defaults_};
     if (!study.restarts.discovery.empty() && study.restarts.discovery != config::kBootstrap)
-      options.defaults.emplace(config::kDiscovery, config::kBootstrap);
+      options.defaults.values.emplace(config::kDiscovery, config::kBootstrap);
     // Fixed addresses are no default, so their risk in a rollout is not a usual one.
-    if (study.restarts.keeps_addresses) options.defaults.emplace(config::kPreStop, "20s");
-    for (const Parameters& other : alternatives_to(own, defaults_, study, campaign_.cluster))
-      options.changes.push_back(advice::settings_of(other));
+    if (study.restarts.keeps_addresses)
+      options.defaults.values.emplace(config::kPreStop, defaults_.text(config::kStableAfter));
+    options.changes = alternatives_to(own, defaults_, study, campaign_.cluster);
     return options;
   }
 
@@ -161,8 +162,7 @@ class AkkaReviewer {
     if (own.single_point) note(Finding::single_point);
     review_.has_other_flaw = advice::has_restart_risk(advice, advice::kOwnRow) || !own.missed.empty();
     review_.fix.reset();
-    if (advice.focus != advice::kOwnRow)
-      review_.fix = advice::parameters_of(advice.rows[advice.focus].candidate.settings);
+    if (advice.focus != advice::kOwnRow) review_.fix = advice.rows[advice.focus].candidate.settings;
   }
 
   /// The hunt restarts no member.
@@ -182,9 +182,7 @@ class AkkaReviewer {
       return r == advice::kOwnRow || row.candidate.is_variation || !row.is_available() || !row.passes() ||
              row.missed.size() > advice.rows[advice.focus].missed.size();
     });
-    const auto settings_of = [&](advice::RowIndex r) {
-      return advice::parameters_of(advice.rows[r].candidate.settings);
-    };
+    const auto settings_of = [&](advice::RowIndex r) { return advice.rows[r].candidate.settings; };
     const Parameters chosen = as_hunted(settings_of(advice.focus));
     std::ranges::stable_sort(rows, {}, [&](advice::RowIndex r) { return settings_of(r) != chosen; });
     const auto found = std::ranges::find_if(
@@ -217,8 +215,8 @@ class AkkaReviewer {
   void hunt_fix(ShortHunt& hunter, advice::Search& search) {
     const Parameters fix = as_hunted(review_.fix.value());
     if (fix == review_.settings.parameters ||
-        config::with_value(fix, config::kStableAfter, "20s") == defaults_ || !hunter.risk_of(fix) ||
-        !hunter.withstands(defaults_, fix))
+        config::with_value(fix, config::kStableAfter, defaults_.text(config::kStableAfter)) == defaults_ ||
+        !hunter.risk_of(fix) || !hunter.withstands(defaults_, fix))
       return;
     choose_against(hunter, search, fix);
     conclude(search.advice());
@@ -331,9 +329,9 @@ Parameters parameters_in(const advice::Cluster& cluster, const config::FieldName
     if (!referee) settings.assumed.push_back(say(kOldestIsReferee));
     parameters.of_strategy["address"] = model.members[referee ? referee->index() : model.oldest].name;
   }
-  if (const auto least = parameters.values.find("membership.min-nr-of-members");
-      least != parameters.values.end() && std::stoul(least->second) > cluster.size())
-    throw names.error(config::Field::nodes, say(kTooFewMembers, least->second, cluster.size()));
+  if (const double least = parameters.number("membership.min-nr-of-members");
+      least > static_cast<double>(cluster.size()))
+    throw names.error(config::Field::nodes, say(kTooFewMembers, fmt::to_string(least), cluster.size()));
   return parameters;
 }
 

@@ -76,9 +76,9 @@ Finding database_finding(const advice::Assessment& own) {
 }
 
 /// The defaults, with the rules of the user's version.
-advice::Settings version_of(advice::Settings own) {
+config::Parameters version_of(config::Values own) {
   std::erase_if(own, [](const auto& setting) { return setting.first != config::kAdjustsTimers; });
-  return own;
+  return {.values = std::move(own)};
 }
 
 Review concluded(Review review, const std::shared_ptr<Examination>& examination, advice::Search& search,
@@ -91,7 +91,7 @@ Review concluded(Review review, const std::shared_ptr<Examination>& examination,
   if (!review.settings.defects.empty()) review.finding = std::min(review.finding, Finding::lost_writes);
   review.has_other_flaw = !advice.rows[advice::kOwnRow].missed.empty();
   if (advice.focus != advice::kOwnRow || is_corrected)
-    review.fix = config::Parameters{.values = advice.rows[advice.focus].candidate.settings};
+    review.fix = advice.rows[advice.focus].candidate.settings;
   describe_runs(*examination, review);
   review.assumed = review.settings.assumed;
   std::ranges::copy(cluster.assumed, std::back_inserter(review.assumed));
@@ -146,8 +146,8 @@ class ReviewedDatabase final : public ReviewedSystem {
     const TestedSettings tested =
         tested_settings(review.settings.parameters, campaign.cluster, campaign.request.names);
     const auto examination =
-        std::make_shared<Examination>(Examination{prepare_review(tested.parameters, campaign, registry)});
-    advice::Study study = study_in(examination->prepared, campaign.request.names);
+        std::make_shared<Examination>(prepare_review(tested.parameters, campaign, registry));
+    advice::Study study = examination->advice.study;
     study.correction = tested.correction;
     const auto search = std::make_shared<advice::Search>(
         study, examination->prepared, registry,

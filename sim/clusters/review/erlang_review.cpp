@@ -98,8 +98,8 @@ class ReviewedErlang final : public ReviewedSystem {
   PendingReview begin(config::Settings settings, const advice::Campaign& campaign, const Registry& registry,
                       const ReviewOptions& options) const override {
     const auto examination =
-        std::make_shared<Examination>(Examination{prepare_review(settings.parameters, campaign, registry)});
-    advice::Study study = study_in(examination->prepared, campaign.request.names);
+        std::make_shared<Examination>(prepare_review(settings.parameters, campaign, registry));
+    advice::Study study = examination->advice.study;
     study.title = say(kErlangNodes, study.members());
     const auto search = std::make_shared<advice::Search>(
         study, examination->prepared, registry, advice::SearchOptions{.purpose = advice::Purpose::review});

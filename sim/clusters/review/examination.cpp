@@ -126,25 +126,18 @@ Review closed(Review review, UserText scope) {
 
 }  // namespace
 
-batch::Prepared prepare_review(const config::Parameters& own, const advice::Campaign& campaign,
-                               const Registry& registry) {
+Examination prepare_review(const config::Parameters& own, const advice::Campaign& campaign,
+                           const Registry& registry) {
   batch::Plan plan;
   plan.sets = own.sets("");
-  advice::add_study(campaign, {.is_for_review = true}, plan);
+  advice::Study study = advice::add_study(campaign, {.is_for_review = true}, plan).value();
   plan.axes.clear();
   Problems problems;
   auto prepared = batch::prepare(std::move(plan), registry, problems);
   if (!prepared)
     throw BadInput(campaign.request.names.is_command_line() ? "review" : "",
                    problems.sorted().front().message, problems.sorted().front().hint);
-  return std::move(*prepared);
-}
-
-advice::Study study_in(const batch::Prepared& prepared, const config::FieldNames& names) {
-  auto study = advice::study_of(prepared.plan);
-  if (!study) throw BadInput("", say(advice::kUnfinishedRuns));
-  study->names = names;
-  return std::move(*study);
+  return {std::move(*prepared), {std::move(study)}};
 }
 
 void finish_search(advice::Search& search, const ReviewOptions& options, std::uint64_t earlier) {
@@ -158,7 +151,7 @@ void finish_search(advice::Search& search, const ReviewOptions& options, std::ui
 }
 
 void set_remedy(const advice::Advice& advice, advice::RowIndex row, Risk& risk) {
-  risk.remedy = advice::subject_of(advice.study.system).parameters(advice.rows[row].candidate.settings);
+  risk.remedy = advice.rows[row].candidate.settings;
   risk.price = in_both(advice, [&](const advice::Wording& words) {
     return words.price(advice::kOwnRow, row, advice.study.faults.size());
   });
@@ -190,11 +183,10 @@ std::optional<advice::Advice> compare_settings(config::Settings from, const conf
   advice::ClusterRequest request{.nodes = advice::SizeRange{members, members}};
   request.has_lease = from.parameters.strategy == "lease-majority" || to.strategy == "lease-majority";
   const advice::Cluster cluster = system_of(from.product).fit_cluster(from, request);
-  const batch::Prepared prepared =
+  const Examination planned =
       prepare_review(from.parameters, advice::campaign_for(request, cluster, {}), registry);
-  advice::Search search(
-      study_in(prepared, request.names), prepared, registry,
-      {.purpose = advice::Purpose::review, .changes = {advice::settings_of(to)}, .only_compares = true});
+  advice::Search search(planned.advice.study, planned.prepared, registry,
+                        {.purpose = advice::Purpose::review, .changes = {to}, .only_compares = true});
   finish_search(search, options);
   if (search.advice().focus == advice::kOwnRow) return {};
   return search.advice();

@@ -29,11 +29,9 @@ std::optional<advice::Advice> compare_settings(config::Settings from, const conf
 /// `program` begins the commands.
 advice::Page page_of(const Review& review, const std::string& program, Language language);
 
-/// Plans the catalogue with the user's settings alone. Throws BadInput.
-batch::Prepared prepare_review(const config::Parameters& own, const advice::Campaign& campaign,
-                               const Registry& registry);
-/// Returns the study of such a plan. Throws BadInput.
-advice::Study study_in(const batch::Prepared& prepared, const config::FieldNames& names);
+/// Plans the catalogue with the user's settings alone. The advice has only its study. Throws BadInput.
+Examination prepare_review(const config::Parameters& own, const advice::Campaign& campaign,
+                           const Registry& registry);
 /// Makes the runs of a search. `earlier` runs count for the progress. Throws BadInput if a run does not
 /// finish.
 void finish_search(advice::Search& search, const ReviewOptions& options, std::uint64_t earlier = 0);

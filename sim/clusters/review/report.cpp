@@ -218,9 +218,8 @@ std::string with_count(const std::string& text, const Risk& risk, Language langu
 
 advice::Page examined_page(const Review& review, const std::string& program, Language language) {
   const Examination& examination = *review.examination;
-  const auto fix_to_row = [&](const advice::Settings& settings) {
-    return remedy_fix(advice::subject_of(examination.advice.study.system).parameters(settings),
-                      review.settings, language);
+  const auto fix_to_row = [&](const config::Parameters& settings) {
+    return remedy_fix(settings, review.settings, language);
   };
   const auto hunted =
       std::ranges::find_if(review.risks, [](const Risk& risk) { return risk.is_hunted && risk.is_unsafe; });

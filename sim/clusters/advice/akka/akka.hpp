@@ -11,7 +11,6 @@ class Akka final : public Subject {
  public:
   Akka();
 
-  config::Parameters parameters(const Settings& settings) const override;
   std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override {
     return placements_of(entry, cluster);
   }
@@ -26,12 +25,13 @@ class Akka final : public Subject {
   Candidate candidate(const batch::Configuration& configuration, const std::vector<std::string>& labels,
                       const Study& study, const batch::Plan& plan) const override;
   std::vector<Variation> variations(const Candidate& candidate, const Study& study) const override;
-  std::vector<std::string> sets_for(const Settings& settings, const Fault& fault, const Trial& trial,
-                                    const Json& scenario) const override;
+  std::vector<std::string> sets_for(const config::Parameters& settings, const Fault& fault,
+                                    const Trial& trial, const Json& scenario) const override;
   std::vector<std::string> lines(const Candidate& candidate, const Study& study) const override;
   std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,
                                          const Study& study) const override;
-  KeyChanges key_changes(const Settings& to, const Settings* from, const Study& study) const override;
+  KeyChanges key_changes(const config::Parameters& to, const config::Parameters* from,
+                         const Study& study) const override;
   std::string change(const Candidate& to, const Candidate& from, const Study& study) const override;
   std::size_t passing_warnings(const Candidate& candidate, const Trial& trial,
                                const Study& study) const override;
@@ -48,7 +48,5 @@ Ending akka_ending(const RunEnding& ending, std::size_t left, std::size_t member
 
 /// The values of stable-after that are worth a test, in seconds and ascending.
 std::vector<std::int64_t> stable_after_seconds(const Cluster& cluster);
-
-config::Parameters parameters_of(const Settings& settings);
 
 }  // namespace netsplit::advice

@@ -1,6 +1,7 @@
 // Reads the outcome of an Akka cluster's run, and lets strategies share a run.
 
 #include <algorithm>
+#include <limits>
 
 #include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/protocols/singleton/singleton.hpp"
@@ -12,9 +13,6 @@ namespace {
 constexpr const char *kFirstStart = "first(singleton.starts)", *kLastStart = "last(singleton.starts)";
 /// The state that the scenarios of a study forbid beside two clusters.
 constexpr std::string_view kTwoSingletons = "double-authority";
-
-std::string began_of(const Trial& trial) { return "began(" + trial.step + ")"; }
-std::string ended_of(const Trial& trial) { return "ended(" + trial.step + ")"; }
 
 /// The advice is about the cluster and its singleton. Some stored studies also have a register, whose harms
 /// do not count.
@@ -95,14 +93,13 @@ Ending akka_ending(const RunEnding& ending, std::size_t left, std::size_t member
 std::vector<std::string> Akka::measures(const Study& study) const {
   std::vector<std::string> measures{kFirstStart, kLastStart};
   for (const Trial& trial : study.trials)
-    if (!std::ranges::contains(measures, began_of(trial)))
-      measures.insert(measures.end(), {began_of(trial), ended_of(trial)});
+    if (const auto own = fault_measures(trial); !std::ranges::contains(measures, own.front()))
+      measures.append_range(own);
   return measures;
 }
 
 Outcome Akka::outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const {
-  constexpr double kNever = 1e18;
-  const auto time = [&](std::string_view measure) { return Duration{run.value(measure).value_or(0)}; };
+  constexpr double kNever = std::numeric_limits<double>::infinity();
   const CutOff cuts_off = study.faults[trial.fault].cuts_off;
   const RunEnding ending = of_cluster(run.ending);
 
@@ -110,12 +107,12 @@ Outcome Akka::outcome(const MeasuredRun& run, const Trial& trial, const Study& s
                   .members = trial.members,
                   .has_stopped = ending.ends_in(MetricRole::stopped)};
   outcome.lacks_only_holder = ending.bad_states.size() == 1 && ending.ends_in(MetricRole::no_holder);
-  const Duration began = time(began_of(trial));
-  if (run.value(ended_of(trial))) outcome.lasted = in_seconds(time(ended_of(trial)) - began);
-  if (time(kLastStart) > began && !outcome.has_stopped)
-    outcome.failover = in_seconds(time(kLastStart) - began);
+  const Duration began = run.fault_start(trial);
+  outcome.lasted = run.fault_length(trial).transform(in_seconds);
+  if (run.time(kLastStart) > began && !outcome.has_stopped)
+    outcome.failover = in_seconds(run.time(kLastStart) - began);
   // The time before the first start is no outage.
-  const double absent = std::max(0.0, in_seconds(time("no-instance.seconds") - time(kFirstStart)));
+  const double absent = std::max(0.0, in_seconds(run.time("no-instance.seconds") - run.time(kFirstStart)));
   if (study.faults[trial.fault].kind == FaultKind::restart) {
     outcome.is_in_pods = true;
     outcome.left = outcome.has_stopped ? 0 : outcome.members;

@@ -7,6 +7,7 @@
 #include "sim/batch/ranking.hpp"
 #include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/trials.hpp"
+#include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/forming_cluster.hpp"
 
@@ -82,7 +83,7 @@ HealthyCluster Akka::healthy(const CatalogueEntry& entry, const Cluster& cluster
       entry.fault.kind == FaultKind::restart
           ? in_pods(entry, cluster)
           : on_hosts(cluster, placement.oldest, entry.fault.kind == FaultKind::rollout);
-  return {{{"strategy", "keep-majority"}, {"stable-after", "20s"}},
+  return {{{"strategy", "keep-majority"}, {"stable-after", config::default_of(config::kStableAfter)}},
           parts.nodes,
           parts.timeline,
           Json::array({Json{{"name", "one cluster"}, {"never", "two-clusters"}},
@@ -90,16 +91,16 @@ HealthyCluster Akka::healthy(const CatalogueEntry& entry, const Cluster& cluster
           parts.formed};
 }
 
-std::vector<std::string> Akka::sets_for(const Settings& settings, const Fault& fault, const Trial& trial,
-                                        const Json& scenario) const {
+std::vector<std::string> Akka::sets_for(const config::Parameters& settings, const Fault& fault,
+                                        const Trial& trial, const Json& scenario) const {
   std::vector<std::string> sets;
-  for (const auto& [parameter, value] : settings)
+  for (const auto& [parameter, value] : settings.by_parameter())
     if (parameter != config::kDiscovery && parameter != config::kPreStop)
       sets.push_back(fmt::format("{}={}", parameter, value));
   if (fault.kind != FaultKind::restart || fault.is_aside) return sets;
-  if (const auto discovery = settings.find(config::kDiscovery); discovery != settings.end())
+  if (const auto discovery = settings.values.find(config::kDiscovery); discovery != settings.values.end())
     sets.push_back("/timeline/-=" + to_json_text(discovery_step(discovery->second)));
-  if (const auto hook = settings.find(config::kPreStop); hook != settings.end()) {
+  if (const auto hook = settings.values.find(config::kPreStop); hook != settings.values.end()) {
     // The hook is a part of the grace period, so the process keeps the default of Kubernetes for its
     // shutdown.
     constexpr Duration kUsualGrace = std::chrono::seconds{30};

@@ -12,6 +12,7 @@
 #include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/study_plan.hpp"
 #include "sim/clusters/config/changes.hpp"
+#include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/protocols/split_brain/any_strategy.hpp"
 
@@ -21,7 +22,8 @@ namespace {
 /// Source: apache/pekko, cluster/sbr/SplitBrainResolverSettings.scala, allStrategyNames.
 constexpr std::string_view kPekkoStrategies[] = {"keep-majority", "lease-majority", "static-quorum",
                                                  "keep-oldest", "down-all"};
-constexpr std::string_view kDefaultStableAfter = "20s";
+/// A stable-after for clusters with long pauses. Unit: seconds.
+constexpr std::int64_t kPatientSeconds = 45;
 
 Availability availability_of(const batch::Configuration& c, const Study& study) {
   if (c.contestant.is_historical) return Availability::historical;
@@ -99,8 +101,7 @@ void add_discoveries(const config::Parameters& own, const Study& study, std::vec
       config::split_choice(changed == own.values.end() ? study.restarts.discovery : changed->second);
   const auto add = [&](const config::Parameters& discovery, bool is_repair) {
     if (discovery != now)
-      all.push_back({settings_of(config::with_value(own, config::kDiscovery, discovery.strategy_value(""))),
-                     is_repair});
+      all.push_back({config::with_value(own, config::kDiscovery, discovery.strategy_value("")), is_repair});
   };
   if (now.strategy == config::kSeedNodes) return add({config::kBootstrap}, false);
   now.strategy = config::kBootstrap;
@@ -133,7 +134,9 @@ std::vector<std::int64_t> stable_after_seconds(const Cluster& cluster) {
   // Only a fast failover justifies a value that is too short for a rollout.
   const std::int64_t least =
       least_for(cluster.size() + (cluster.goal.contains(Demand::failover) ? 0 : cluster.surge));
-  std::set<std::int64_t> times{least, least_for(cluster.size() + cluster.surge), 20, 45};
+  std::set<std::int64_t> times{least, least_for(cluster.size() + cluster.surge),
+                               static_cast<std::int64_t>(config::default_seconds(config::kStableAfter)),
+                               kPatientSeconds};
   const auto add = [&](double seconds) { times.insert(std::max(least, static_cast<std::int64_t>(seconds))); };
   const auto add_rounded = [&](double seconds) {
     if (seconds > static_cast<double>(least)) add(5 * std::ceil(seconds / 5));
@@ -177,12 +180,11 @@ void Akka::add_axes(const Cluster& cluster, Study& study, batch::Plan& plan) con
 Candidate Akka::candidate(const batch::Configuration& configuration, const std::vector<std::string>& labels,
                           const Study& study, const batch::Plan& plan) const {
   Candidate candidate;
-  candidate.settings = {{std::string(kStrategyParameter), configuration.contestant.strategy},
-                        {std::string(kStableAfterParameter), std::string(kDefaultStableAfter)}};
+  candidate.settings = config::split_choice(configuration.contestant.strategy);
   for (const std::string& set : configuration.overrides.sets)
-    candidate.settings[parameter_of(set)] = set.substr(set.find('=') + 1);
-  candidate.strategy = batch::label_of_setting(candidate.settings.find(kStrategyParameter)->second);
-  candidate.timeouts.emplace_back("stable-after", candidate.settings.find(kStableAfterParameter)->second);
+    candidate.settings = with_set(std::move(candidate.settings), set);
+  candidate.strategy = batch::label_of_setting(candidate.settings.strategy_value(""));
+  candidate.timeouts.emplace_back("stable-after", candidate.settings.text(kStableAfterParameter));
   for (std::size_t a = 0; a < plan.axes.size(); ++a) {
     const std::string parameter = parameter_of(plan.axes[a].name);
     const std::string& label = labels[a];
@@ -190,7 +192,8 @@ Candidate Akka::candidate(const batch::Configuration& configuration, const std::
     if (parameter == kStrategyParameter || label.empty()) continue;
     if (parameter != kStableAfterParameter)
       candidate.timeouts.emplace_back(parameter.substr(parameter.find_last_of("./") + 1), label);
-    if (parameter != kStableAfterParameter || !study.has_own_timeouts || label != kDefaultStableAfter)
+    if (parameter != kStableAfterParameter || !study.has_own_timeouts ||
+        label != config::default_of(parameter))
       candidate.label += " " + label;
   }
   candidate.label.insert(0, candidate.strategy);
@@ -201,7 +204,7 @@ Candidate Akka::candidate(const batch::Configuration& configuration, const std::
 
 /// The manual's table gives stable-after for the usual size of a cluster.
 std::size_t Akka::passing_warnings(const Candidate& candidate, const Trial& trial, const Study& study) const {
-  const auto time = batch::time_of_label(candidate.settings.find(kStableAfterParameter)->second);
+  const auto time = batch::time_of_label(candidate.settings.text(kStableAfterParameter));
   const auto is_enough_for = [&](std::size_t members) {
     return time >= least_stable_after(static_cast<std::uint32_t>(members));
   };
@@ -210,27 +213,26 @@ std::size_t Akka::passing_warnings(const Candidate& candidate, const Trial& tria
 }
 
 std::vector<Variation> Akka::variations(const Candidate& candidate, const Study& study) const {
-  const config::Parameters own = parameters_of(candidate.settings);
+  const config::Parameters& own = candidate.settings;
   if (candidate.availability > Availability::needs_lease) return {};
   std::vector<Variation> all;
-  const double stable_after = in_seconds(
-      batch::time_of_label(candidate.settings.find(kStableAfterParameter)->second).value_or(Duration{0}));
+  const double stable_after =
+      in_seconds(batch::time_of_label(own.text(kStableAfterParameter)).value_or(Duration{0}));
   if (study.restarts.keeps_addresses) {
     const double margin = std::max(stable_after, own.seconds("split-brain.down-removal-margin", 0));
-    all.push_back(
-        {settings_of(config::with_value(own, config::kPreStop, fmt::format("{}s", std::ceil(margin)))),
-         true});
+    all.push_back({config::with_value(own, config::kPreStop, fmt::format("{}s", std::ceil(margin))), true});
   }
   for (const std::string& role : study.lasting_roles)
-    all.push_back({settings_of({"keep-majority", {{"role", "role " + role}}, own.values})});
-  if (stable_after < 45) {
-    const config::Parameters patient = config::with_value(own, config::kStableAfter, "45s");
-    all.push_back({settings_of(patient)});
+    all.push_back({{"keep-majority", {{"role", "role " + role}}, own.values}});
+  if (stable_after < kPatientSeconds) {
+    const std::string longer = fmt::format("{}s", kPatientSeconds);
+    const config::Parameters patient = config::with_value(own, config::kStableAfter, longer);
+    all.push_back({patient});
     if (study.restarts.keeps_addresses)
-      all.push_back({settings_of(config::with_value(patient, config::kPreStop, "45s"))});
+      all.push_back({config::with_value(patient, config::kPreStop, longer)});
   }
   add_discoveries(own, study, all);
-  all.push_back({settings_of(config::with_strategy(own, "lease-majority"))});
+  all.push_back({config::with_strategy(own, "lease-majority")});
   return all;
 }
 

@@ -10,6 +10,7 @@
 #include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/rule.hpp"
 #include "sim/clusters/config/changes.hpp"
+#include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/config/discovery.hpp"
 #include "sim/clusters/config/system_keys.hpp"
 
@@ -160,7 +161,7 @@ std::string hocon_value(std::string_view key, const Json& value) {
 }
 
 config::Settings as_file(const Candidate& candidate, const Study& study) {
-  config::Settings file{config::read_product(study.system), parameters_of(candidate.settings)};
+  config::Settings file{config::read_product(study.system), candidate.settings};
   file.discovery = study.restarts.discovery;
   file.has_workload = !study.restarts.is_workload_assumed;
   return file;
@@ -169,18 +170,8 @@ config::Settings as_file(const Candidate& candidate, const Study& study) {
 }  // namespace
 
 Akka::Akka() : Subject({kAkkaTerms, kAkkaRules, shipped_faults(), kNodePlaceholders}) {}
-config::Parameters Akka::parameters(const Settings& settings) const { return parameters_of(settings); }
-
-config::Parameters parameters_of(const Settings& settings) {
-  config::Parameters parameters = config::split_choice(settings.find(kStrategyParameter)->second);
-  for (const auto& [parameter, value] : settings)
-    if (parameter != kStrategyParameter)
-      parameters = config::with_value(std::move(parameters), parameter, value);
-  return parameters;
-}
-
 std::vector<std::string> Akka::lines(const Candidate& candidate, const Study& study) const {
-  const Json strategy = value_of_setting(candidate.settings.find(kStrategyParameter)->second);
+  const Json strategy = value_of_setting(candidate.settings.strategy_value(""));
   const bool has_settings =
       strategy.is_object() && strategy.members().size() == 1 && strategy.members().front().value.is_object();
   const std::string name = has_settings ? strategy.members().front().key : hocon_value("", strategy);
@@ -196,12 +187,12 @@ std::vector<std::string> Akka::lines(const Candidate& candidate, const Study& st
     lines.emplace_back("  split-brain-resolver.lease-majority.lease-implementation =");
     lines.push_back(fmt::format("    \"{}.coordination.lease.kubernetes\"", product.root()));
   }
-  for (const auto& [parameter, value] : candidate.settings)
+  for (const auto& [parameter, value] : candidate.settings.by_parameter())
     if (const auto key = cluster_key_of(parameter); key && parameter != kStrategyParameter)
       lines.push_back(fmt::format("  {} = {}", *key, hocon_value(*key, value_of_setting(value))));
   lines.emplace_back("}");
   Candidate plain = candidate;
-  if (plain.settings.erase(config::kDiscovery) + plain.settings.erase(config::kPreStop) > 0)
+  if (plain.settings.values.erase(config::kDiscovery) + plain.settings.values.erase(config::kPreStop) > 0)
     std::ranges::copy(changed_lines(candidate, plain, study), std::back_inserter(lines));
   return lines;
 }
@@ -210,7 +201,7 @@ std::vector<std::string> Akka::changed_lines(const Candidate& to, const Candidat
                                              const Study& study) const {
   const config::Settings file = as_file(from, study);
   std::vector<std::string> lines;
-  for (config::Change& change : config::changes_to(parameters_of(to.settings), file)) {
+  for (config::Change& change : config::changes_to(to.settings, file)) {
     if (batch::time_of_label(change.value) > Duration{0})
       change.value = hocon_value(change.key, change.value);
     lines.push_back(change.line(file.product.root()));
@@ -218,25 +209,27 @@ std::vector<std::string> Akka::changed_lines(const Candidate& to, const Candidat
   return lines;
 }
 
-KeyChanges Akka::key_changes(const Settings& to, const Settings* from, const Study& study) const {
+KeyChanges Akka::key_changes(const config::Parameters& to, const config::Parameters* from,
+                             const Study& study) const {
   Candidate present;
-  present.settings = from != nullptr ? *from : Settings{{std::string(kStrategyParameter), "none"}};
+  present.settings = from != nullptr ? *from : config::Parameters{"none"};
   const config::Settings file = as_file(present, study);
-  return {config::changes_to(parameters_of(to), file), file.product};
+  return {config::changes_to(to, file), file.product};
 }
 
 std::string Akka::change(const Candidate& to, const Candidate& from, const Study& study) const {
-  return config::changes_text(parameters_of(to.settings), as_file(from, study));
+  return config::changes_text(to.settings, as_file(from, study));
 }
 
 std::string Akka::slowing_key(const Candidate& candidate) const {
-  const config::Parameters own = parameters_of(candidate.settings);
+  const config::Parameters& own = candidate.settings;
   if (own.values.contains(config::kUseLease))
     return fmt::format("{} (heartbeat-timeout = {}s)", config::kUseLease,
-                       own.seconds("singleton.lease-heartbeat-timeout", 120));
+                       own.seconds("singleton.lease-heartbeat-timeout"));
+  constexpr const char* kPause = "phi-accrual.acceptable-heartbeat-pause";
   const std::pair<const char*, double> usual[] = {
       {"split-brain.down-removal-margin", own.seconds(config::kStableAfter)},
-      {"phi-accrual.acceptable-heartbeat-pause", 3}};
+      {kPause, config::default_seconds(kPause)}};
   for (const auto& [parameter, seconds] : usual)
     if (own.seconds(parameter, 0) > seconds)
       return config::Change{parameter, own.values.at(parameter)}.text();

@@ -28,7 +28,8 @@ class Database final : public Subject {
   std::vector<std::string> lines(const Candidate& candidate, const Study& study) const override;
   std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,
                                          const Study& study) const override;
-  KeyChanges key_changes(const Settings& to, const Settings* from, const Study& study) const override;
+  KeyChanges key_changes(const config::Parameters& to, const config::Parameters* from,
+                         const Study& study) const override;
   std::string change(const Candidate& to, const Candidate& from, const Study& study) const override;
   std::optional<double> tolerated(FaultKind kind, const Candidate& candidate,
                                   const Study& study) const override;
@@ -56,8 +57,8 @@ inline constexpr std::size_t kMostServers = 9;
 inline constexpr const char* kManagerParam = "manager";
 
 /// Gives the daemons of repmgr their zone as their location.
-Settings locations_in(const Cluster& cluster);
+config::Values locations_in(const Cluster& cluster);
 /// The changes that a review tries, the smallest first.
-std::vector<Settings> database_changes(const Settings& own, const Study& study);
+std::vector<config::Parameters> database_changes(const config::Values& own, const Study& study);
 
 }  // namespace netsplit::advice

@@ -221,8 +221,8 @@ void Database::complete(const ClusterRequest& request, Cluster& cluster) const {
        say(kLocalClients), say(kFirstPrimary)});
 }
 
-Settings locations_in(const Cluster& cluster) {
-  Settings settings;
+config::Values locations_in(const Cluster& cluster) {
+  config::Values settings;
   for (const NodeId host : cluster.model.everybody())
     settings[agent_on(host, cluster) + "/repmgr.location"] = site_name(host, cluster);
   for (std::size_t a = 0; a < cluster.arbiters.size(); ++a)

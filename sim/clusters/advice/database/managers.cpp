@@ -16,6 +16,8 @@
 namespace netsplit::advice {
 namespace {
 
+using config::Values;
+
 constexpr const char *kSync = config::kSynchronousMode, *kStrictSync = "patroni.synchronous-mode-strict",
                      *kFailsafeMode = "patroni.failsafe-mode", *kWatchdog = "patroni.watchdog",
                      *kRewind = "patroni.use-pg-rewind", *kNodeCount = "patroni.synchronous-node-count",
@@ -39,12 +41,12 @@ constexpr std::pair<std::string_view, std::string_view> kNameParts[] = {{kSync, 
                                                                         {kConsensus, "consensus"},
                                                                         {kMinReplicas, "min-replicas {}"}};
 
-Settings changed(const Settings& base, Settings changes) {
+Values changed(const Values& base, Values changes) {
   changes.insert(base.begin(), base.end());
   return config::without_defaults(std::move(changes));
 }
 
-config::Family manager_of(const Settings& settings, const Study& study) {
+config::Family manager_of(const Values& settings, const Study& study) {
   if (study.system == kRedis) return config::Family::redis;
   const auto named = settings.find(kManagerParam);
   return study.system == kRepmgr || (named != settings.end() && named->second == "repmgr")
@@ -52,7 +54,7 @@ config::Family manager_of(const Settings& settings, const Study& study) {
              : config::Family::patroni;
 }
 
-config::Product product_of(const Settings& settings, const Study& study) {
+config::Product product_of(const Values& settings, const Study& study) {
   const config::Product manager{manager_of(settings, study)};
   const config::Product named = study.product.empty() ? manager : config::read_product(study.product);
   return named.family == manager.family ? named : manager;
@@ -62,7 +64,7 @@ std::string whole_seconds(double seconds) { return fmt::format("{}s", std::floor
 std::string majority_of_arbiters(const Study& study) { return fmt::to_string(study.arbiters.size() / 2 + 1); }
 
 /// Returns the defaults of the protocol, with the three timers that the settings give.
-patroni::Patroni::Config patroni_agent(const Settings& settings) {
+patroni::Patroni::Config patroni_agent(const Values& settings) {
   const config::Parameters now{.values = settings};
   const auto read = [&](std::string_view parameter, Duration& timer) {
     timer = std::chrono::round<Duration>(
@@ -75,14 +77,14 @@ patroni::Patroni::Config patroni_agent(const Settings& settings) {
   return agent;
 }
 
-Settings patroni_timers(double loop, double retry) {
+Values patroni_timers(double loop, double retry) {
   return {{"patroni.ttl", whole_seconds(std::max(loop + 2 * retry, 20.0))},
           {"patroni.loop-wait", whole_seconds(loop)},
           {"patroni.retry-timeout", whole_seconds(retry)}};
 }
 
 /// The timers that Patroni puts in the place of illegal ones.
-Settings least_legal_timers(const Settings& own) {
+Values least_legal_timers(const Values& own) {
   const auto used = patroni_agent(own).timers();
   return {{"patroni.ttl", whole_seconds(in_seconds(used.ttl))},
           {"patroni.loop-wait", whole_seconds(in_seconds(used.loop_wait))},
@@ -91,19 +93,19 @@ Settings least_legal_timers(const Settings& own) {
 
 /// Lets Sentinel repoint all replicas at once, so that a silent one holds up no other. Empty if a failover
 /// leaves at most one replica to repoint.
-Settings repointing_at_once(std::size_t servers) {
-  return servers > 3 ? Settings{{kParallelSyncs, fmt::to_string(servers - 1)}} : Settings{};
+Values repointing_at_once(std::size_t servers) {
+  return servers > 3 ? Values{{kParallelSyncs, fmt::to_string(servers - 1)}} : Values{};
 }
 
 /// So many synchronous replicas that one of them is outside of the primary's zone.
-Settings beyond_own_zone(const Study& study) {
+Values beyond_own_zone(const Study& study) {
   return changed({{kSync, "true"}},
                  {{kNodeCount, fmt::to_string(study.zones.size() > 1 ? std::ranges::max(study.zones) : 1)}});
 }
 
 /// Timers that may meet the goal. These are estimates, and only the runs decide.
-std::vector<Settings> timers_for_goal(const Study& study) {
-  std::vector<Settings> all;
+std::vector<Values> timers_for_goal(const Study& study) {
+  std::vector<Values> all;
   for (const auto& [demand, time] : study.goal) {
     const double seconds = in_seconds(time) / (demand == Demand::failover ? 1 : kLimitShare);
     if (study.system == kRedis && (demand == Demand::failover ? seconds < 38 : seconds > 25))
@@ -117,7 +119,7 @@ std::vector<Settings> timers_for_goal(const Study& study) {
 }
 
 /// "patroni(ttl=20s)"
-std::string manager_value(const std::string& protocol, const Settings& settings) {
+std::string manager_value(const std::string& protocol, const Values& settings) {
   config::Parameters choice{protocol};
   for (const auto& [parameter, value] : settings)
     choice.of_strategy[parameter.substr(protocol.size() + 1)] = value;
@@ -133,19 +135,19 @@ std::vector<std::string> manager_values(const Study& study, const batch::Plan& p
   std::vector<std::string> values;
   if (study.system == kPostgres && !sets_protocol(plan, "repmgr.")) {
     // A synchronous primary confirms nothing without its replica, so it needs no watchdog.
-    const Settings failsafe{{kFailsafeMode, "true"}}, guarded = changed(failsafe, {{kWatchdog, "true"}}),
-                                                      synchronous = changed(failsafe, {{kSync, "true"}}),
-                                                      spread = changed(failsafe, beyond_own_zone(study));
-    const Settings quorum{{config::kQuorumCommit, "true"}};
-    std::vector<Settings> all{
+    const Values failsafe{{kFailsafeMode, "true"}}, guarded = changed(failsafe, {{kWatchdog, "true"}}),
+                                                    synchronous = changed(failsafe, {{kSync, "true"}}),
+                                                    spread = changed(failsafe, beyond_own_zone(study));
+    const Values quorum{{config::kQuorumCommit, "true"}};
+    std::vector<Values> all{
         {}, guarded, {{kSync, "true"}}, synchronous, changed(synchronous, {{kStrictSync, "true"}}), spread};
     // With one replica, quorum commit waits for the same server.
     if (study.members() > 2) all.insert(all.end(), {changed(synchronous, quorum), changed(spread, quorum)});
-    const Settings last = all.back();
-    for (const Settings& timers : timers_for_goal(study))
-      for (const Settings& base : {guarded, synchronous, spread, last}) all.push_back(changed(base, timers));
+    const Values last = all.back();
+    for (const Values& timers : timers_for_goal(study))
+      for (const Values& base : {guarded, synchronous, spread, last}) all.push_back(changed(base, timers));
     const config::Product product = product_of({}, study);
-    for (Settings& settings : all) {
+    for (Values& settings : all) {
       if (!config::can_recommend(config::database_changes_to(settings, {}), product)) continue;
       settings[kRewind] = "true";
       if (product.version < config::kAdjustingPatroni) settings[config::kAdjustsTimers] = "false";
@@ -160,31 +162,29 @@ std::vector<std::string> manager_values(const Study& study, const batch::Plan& p
 
 /// The default lag, or less, so that a primary that is cut off stops before its successor starts. Unit:
 /// seconds.
-double longest_lag(const Settings& own, const Study& study) {
-  std::vector<Settings> timers = timers_for_goal(study);
+double longest_lag(const Values& own, const Study& study) {
+  std::vector<Values> timers = timers_for_goal(study);
   timers.push_back(own);
   double lag = 10;
-  for (const Settings& one : timers)
+  for (const Values& one : timers)
     lag = std::clamp(config::Parameters{.values = one}.seconds(kDownAfter) - 2, 2.0, lag);
   return lag;
 }
 
 /// A lag that keeps the loss within the goal. Replicas report once a second.
-std::string lag_for_goal(const Settings& own, const Study& study) {
+std::string lag_for_goal(const Values& own, const Study& study) {
   const double seconds = in_seconds(study.may_lose.value_or(Duration{0})), longest = longest_lag(own, study);
   return whole_seconds(seconds < 4 ? longest : std::min(seconds - 2, longest));
 }
 
 /// The preferred one first. A watchdog is last, because many hosts have none.
-std::vector<Settings> single_changes(const Settings& own, const Study& study) {
-  const auto one = [](const char* parameter, const std::string& value) {
-    return Settings{{parameter, value}};
-  };
+std::vector<Values> single_changes(const Values& own, const Study& study) {
+  const auto one = [](const char* parameter, const std::string& value) { return Values{{parameter, value}}; };
   if (study.system == kRedis) {
-    std::vector<Settings> all{one(kAppendOnly, "true"), one(kMinReplicas, "1"),
-                              one(kMinReplicas, fmt::to_string(study.members() / 2)),
-                              one(kMaxLag, lag_for_goal(own, study))};
-    if (const Settings at_once = repointing_at_once(study.members()); !at_once.empty())
+    std::vector<Values> all{one(kAppendOnly, "true"), one(kMinReplicas, "1"),
+                            one(kMinReplicas, fmt::to_string(study.members() / 2)),
+                            one(kMaxLag, lag_for_goal(own, study))};
+    if (const Values at_once = repointing_at_once(study.members()); !at_once.empty())
       all.insert(all.end(),
                  {at_once, changed(at_once, one(kMinReplicas, fmt::to_string(study.members() / 2)))});
     all.push_back(one(kMinReplicas, "0"));
@@ -193,8 +193,8 @@ std::vector<Settings> single_changes(const Settings& own, const Study& study) {
   if (manager_of(own, study) == config::Family::repmgr)
     return {one(kConsensus, "true"), one(kAutomatic, "manual"), one(config::kRepmgrFence, "0")};
   // The failsafe mode does nothing while an allowlist denies its calls.
-  std::vector<Settings> all{{{kFailsafeMode, "true"}, {kFailsafeAllowed, "true"}},
-                            one(config::kSynchronousCommit, "true")};
+  std::vector<Values> all{{{kFailsafeMode, "true"}, {kFailsafeAllowed, "true"}},
+                          one(config::kSynchronousCommit, "true")};
   // Neither of the next two keys prevents the loss of an asynchronous failover.
   const bool may_win_again =
       own.contains(kSync) ? own.contains(config::kQuorumCommit) : study.may_lose > Duration{0};
@@ -207,21 +207,21 @@ std::vector<Settings> single_changes(const Settings& own, const Study& study) {
 
 /// The settings, and those of a cluster that needs all their lines. The defaults of Redis differ from the
 /// model's.
-std::pair<Settings, Settings> from_unknown(Settings settings, const Study& study) {
+std::pair<Values, Values> from_unknown(Values settings, const Study& study) {
   if (study.system != kRedis) return {settings, {}};
   settings.emplace(kQuorum, majority_of_arbiters(study));
   return {settings, {{kAppendOnly, "false"}}};
 }
 
 /// Returns each part of the settings, the smaller ones first. Requires few settings.
-std::vector<Settings> parts_of(const Settings& whole) {
-  std::vector<Settings> parts(1);
+std::vector<Values> parts_of(const Values& whole) {
+  std::vector<Values> parts(1);
   for (const auto& setting : whole)
     for (std::size_t p = 0, before = parts.size(); p < before; ++p) {
-      parts.push_back(Settings(parts[p]));
+      parts.push_back(Values(parts[p]));
       parts.back().insert(setting);
     }
-  std::ranges::stable_sort(parts, {}, [](const Settings& part) { return part.size(); });
+  std::ranges::stable_sort(parts, {}, [](const Values& part) { return part.size(); });
   return parts;
 }
 
@@ -240,7 +240,7 @@ void Database::add_axes(const Cluster& cluster, Study& study, batch::Plan& plan)
   };
   if (study.system != kRedis) return add(kManagerParam, manager_values(study, plan));
   std::vector<std::string> times{"30s"};
-  for (const Settings& timers : timers_for_goal(study)) times.push_back(timers.at(kDownAfter));
+  for (const Values& timers : timers_for_goal(study)) times.push_back(timers.at(kDownAfter));
   add(kMinReplicas, {"0", "1", fmt::to_string(cluster.size() / 2)});
   if (longest_lag({}, study) < 10 && !mentions(plan, kMaxLag))
     plan.axes.push_back({kMaxLag, {lag_for_goal({}, study)}});
@@ -252,7 +252,7 @@ void Database::add_axes(const Cluster& cluster, Study& study, batch::Plan& plan)
 Candidate Database::candidate(const batch::Configuration& configuration, const std::vector<std::string>&,
                               const Study& study, const batch::Plan&) const {
   Candidate candidate;
-  Settings& settings = candidate.settings;
+  Values& settings = candidate.settings.values;
   for (const std::string& set : configuration.overrides.sets)
     settings[parameter_of(set)] = set.substr(set.find('=') + 1);
   if (settings.contains(kManagerParam)) {
@@ -266,7 +266,7 @@ Candidate Database::candidate(const batch::Configuration& configuration, const s
   std::vector<std::string> parts;
   if (manager == config::Family::patroni && !settings.contains(kSync)) parts.emplace_back("async");
   if (manager == config::Family::repmgr && !settings.contains(kAutomatic)) parts.emplace_back("manual");
-  Settings others = settings;
+  Values others = settings;
   for (const auto& [parameter, part] : kNameParts)
     if (const auto own = others.extract(std::string(parameter)); !own.empty() && !part.empty())
       parts.push_back(fmt::format(fmt::runtime(part), own.mapped()));
@@ -288,29 +288,30 @@ Candidate Database::candidate(const batch::Configuration& configuration, const s
 
 std::vector<Variation> Database::variations(const Candidate& candidate, const Study& study) const {
   std::vector<Variation> all;
-  const std::vector<Settings> changes = single_changes(candidate.settings, study);
+  const std::vector<Values> changes = single_changes(candidate.settings.values, study);
   all.reserve(2 * changes.size());
-  for (const Settings& change : changes) all.push_back({changed(candidate.settings, change)});
+  for (const Values& change : changes)
+    all.push_back({{.values = changed(candidate.settings.values, change)}});
   // A change that removes another harm can still leave the former primary out.
-  if (manager_of(candidate.settings, study) == config::Family::patroni &&
-      !candidate.settings.contains(kRewind))
-    for (const Settings& change : changes)
-      all.push_back({changed(changed(candidate.settings, change), {{kRewind, "true"}})});
+  if (manager_of(candidate.settings.values, study) == config::Family::patroni &&
+      !candidate.settings.values.contains(kRewind))
+    for (const Values& change : changes)
+      all.push_back({{.values = changed(changed(candidate.settings.values, change), {{kRewind, "true"}})}});
   return all;
 }
 
 std::optional<double> Database::tolerated(FaultKind kind, const Candidate& candidate,
                                           const Study& study) const {
-  if (manager_of(candidate.settings, study) != config::Family::patroni) return {};
-  const auto used = patroni_agent(candidate.settings).timers();
+  if (manager_of(candidate.settings.values, study) != config::Family::patroni) return {};
+  const auto used = patroni_agent(candidate.settings.values).timers();
   // A pause can begin just before the key is renewed.
   return in_seconds(kind == FaultKind::pause ? used.ttl - used.loop_wait : used.retry_timeout);
 }
 
 /// A change of several keys comes after all its parts, so the first one that passes has no needless line.
-std::vector<Settings> database_changes(const Settings& own, const Study& study) {
-  std::vector<Settings> repairs{{}}, all;
-  Settings guard;
+std::vector<config::Parameters> database_changes(const Values& own, const Study& study) {
+  std::vector<Values> repairs{{}}, all;
+  Values guard;
   if (study.system == kPostgres) {
     const patroni::Patroni::Config agent = patroni_agent(own), usual;
     const double retry = in_seconds(agent.ttl - agent.loop_wait) / 2;
@@ -325,46 +326,50 @@ std::vector<Settings> database_changes(const Settings& own, const Study& study) 
     guard.merge(repointing_at_once(study.members()));
   }
   std::ranges::copy(timers_for_goal(study), std::back_inserter(repairs));
-  for (const Settings& repair : repairs) {
-    const Settings repaired = changed(own, repair);
+  for (const Values& repair : repairs) {
+    const Values repaired = changed(own, repair);
     if (study.system == kRedis) guard[kMaxLag] = lag_for_goal(repaired, study);
-    std::vector<Settings> guards = single_changes(repaired, study);
+    std::vector<Values> guards = single_changes(repaired, study);
     guards.emplace(guards.begin());
     std::ranges::copy(parts_of(guard), std::back_inserter(guards));
     if (study.system == kPostgres)
       guards.push_back(changed({{config::kSynchronousCommit, "true"}}, beyond_own_zone(study)));
-    for (Settings& part : guards) {
+    for (Values& part : guards) {
       part.insert(repaired.begin(), repaired.end());
-      if (Settings one = config::without_defaults(part); one != own && !std::ranges::contains(all, one))
+      if (Values one = config::without_defaults(part); one != own && !std::ranges::contains(all, one))
         all.push_back(std::move(one));
     }
   }
   std::ranges::stable_sort(all, {},
-                           [&](const Settings& one) { return config::database_changes_to(one, own).size(); });
-  return all;
+                           [&](const Values& one) { return config::database_changes_to(one, own).size(); });
+  std::vector<config::Parameters> changes;
+  for (Values& one : all) changes.push_back({.values = std::move(one)});
+  return changes;
 }
 
 std::vector<std::string> Database::lines(const Candidate& candidate, const Study& study) const {
-  const auto [to, from] = from_unknown(candidate.settings, study);
+  const auto [to, from] = from_unknown(candidate.settings.values, study);
   return config::database_lines(to, from);
 }
 
-KeyChanges Database::key_changes(const Settings& to, const Settings* from, const Study& study) const {
-  const bool is_known = from != nullptr && manager_of(to, study) == manager_of(*from, study);
-  const auto [after, before] = is_known ? std::pair(to, *from) : from_unknown(to, study);
-  return {config::database_changes_to(after, before), product_of(to, study)};
+KeyChanges Database::key_changes(const config::Parameters& to, const config::Parameters* from,
+                                 const Study& study) const {
+  const bool is_known = from != nullptr && manager_of(to.values, study) == manager_of(from->values, study);
+  const auto [after, before] = is_known ? std::pair(to.values, from->values) : from_unknown(to.values, study);
+  return {config::database_changes_to(after, before), product_of(to.values, study)};
 }
 
 std::vector<std::string> Database::changed_lines(const Candidate& to, const Candidate& from,
                                                  const Study& study) const {
-  if (manager_of(to.settings, study) != manager_of(from.settings, study)) return lines(to, study);
-  return config::database_lines(to.settings, from.settings);
+  if (manager_of(to.settings.values, study) != manager_of(from.settings.values, study))
+    return lines(to, study);
+  return config::database_lines(to.settings.values, from.settings.values);
 }
 
 std::string Database::change(const Candidate& to, const Candidate& from, const Study& study) const {
-  if (manager_of(to.settings, study) != manager_of(from.settings, study)) return to.label;
+  if (manager_of(to.settings.values, study) != manager_of(from.settings.values, study)) return to.label;
   std::vector<std::string> parts;
-  for (const config::Change& one : config::database_changes_to(to.settings, from.settings))
+  for (const config::Change& one : config::database_changes_to(to.settings.values, from.settings.values))
     parts.push_back(one.text());
   return fmt::to_string(fmt::join(parts, ", "));
 }

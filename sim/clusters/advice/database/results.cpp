@@ -17,8 +17,7 @@ namespace netsplit::advice {
 namespace {
 
 constexpr const char *kPromotions = "count(promote)", *kSplitVotes = "count(split-vote)",
-                     *kMedianWrite = "p50(register.latency)", *kFaultBegan = "began(fault)",
-                     *kFaultEnded = "ended(fault)", *kStaysOut = "count(stay-out)",
+                     *kMedianWrite = "p50(register.latency)", *kStaysOut = "count(stay-out)",
                      *kEmptyStarts = "count(starts-empty)";
 
 constexpr Duration kFirstWrites = std::chrono::seconds{3};
@@ -186,10 +185,11 @@ Duration Database::quiet_time(const Blueprint& blueprint) const {
 }
 
 std::vector<std::string> Database::measures(const Study& study) const {
+  const auto [began, ended] = fault_measures(study.trials.front());
   std::vector<std::string> all{kPromotions,
                                kMedianWrite,
-                               kFaultBegan,
-                               kFaultEnded,
+                               began,
+                               ended,
                                "writes.missing",
                                "writes.missing-period",
                                "writes.second-primary",
@@ -205,29 +205,28 @@ std::vector<std::string> Database::measures(const Study& study) const {
 }
 
 Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const {
-  const auto time = [&](std::string_view measure) { return Duration{run.value(measure).value_or(0)}; };
   const auto has = [&](std::string_view measure) { return run.value(measure) > 0; };
   const Fault& fault = study.faults[trial.fault];
   Outcome outcome{.left = trial.members,
                   .members = trial.members,
                   .has_stopped = has("no-primary"),
-                  .outage = in_seconds(time("probe.outage")),
+                  .outage = in_seconds(run.time("probe.outage")),
                   .has_two_writers = has("writes.second-primary")};
-  if (has(kMedianWrite)) outcome.latency = in_seconds(time(kMedianWrite));
-  const Duration lasted = time(kFaultEnded) - time(kFaultBegan);
-  if (has(kFaultEnded)) outcome.lasted = in_seconds(lasted);
-  const Duration lost = std::max(time("writes.missing-period"), Duration{1});
+  if (has(kMedianWrite)) outcome.latency = in_seconds(run.time(kMedianWrite));
+  const Duration lasted = run.fault_length(trial).value_or(Duration{0});
+  outcome.lasted = run.fault_length(trial).transform(in_seconds);
+  const Duration lost = std::max(run.time("writes.missing-period"), Duration{1});
   if (has("writes.missing")) outcome.lost = in_seconds(lost);
   // The clients begin within the first seconds, so such a loss reaches back to their first write.
-  outcome.loses_all = has(kEmptyStarts) && outcome.lost && lost + kFirstWrites >= time(kFaultBegan);
+  outcome.loses_all = has(kEmptyStarts) && outcome.lost && lost + kFirstWrites >= run.fault_start(trial);
   outcome.is_near_miss = has("two-primaries.seconds") && !outcome.lost;
   outcome.needs_copy = has(kPromotions) && has(kStaysOut);
   // Long timers delay an outage, which can then be short although only the repair ends it.
-  const Duration lost_primary = time("no-primary.after");
+  const Duration lost_primary = run.time("no-primary.after");
   const bool has_no_primary_at_repair = lasted >= kLongestOutage && lost_primary < lasted &&
-                                        lost_primary + time("no-primary.seconds") >= lasted;
+                                        lost_primary + run.time("no-primary.seconds") >= lasted;
   // The search lengthens plain pauses and cuts to find their limits.
-  const bool awaits_repair = (time("probe.outage") >= kLongestOutage || has_no_primary_at_repair) &&
+  const bool awaits_repair = (run.time("probe.outage") >= kLongestOutage || has_no_primary_at_repair) &&
                              (fault.must_survive || fault.longest == Duration{0});
   if (!awaits_repair && (outcome.outage > 0 || has(kPromotions))) outcome.failover = outcome.outage;
   outcome.awaits_repair = awaits_repair || outcome.has_stopped;
@@ -295,7 +294,7 @@ UserText Database::manager(const Cluster& cluster) const {
 
 CommitPath Database::commit_path(const Candidate& candidate) const {
   // The settings have a key only if its value is not the model's default.
-  const Settings& settings = candidate.settings;
+  const config::Values& settings = candidate.settings.values;
   if (settings.contains("primary-replica.appendonly")) return CommitPath::only_memory;
   const bool waits =
       settings.contains(config::kSynchronousMode) && !settings.contains(config::kSynchronousCommit);

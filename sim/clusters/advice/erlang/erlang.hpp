@@ -32,7 +32,8 @@ class Erlang final : public Subject {
   std::vector<std::string> lines(const Candidate& candidate, const Study& study) const override;
   std::vector<std::string> changed_lines(const Candidate& to, const Candidate& from,
                                          const Study& study) const override;
-  KeyChanges key_changes(const Settings& to, const Settings* from, const Study& study) const override;
+  KeyChanges key_changes(const config::Parameters& to, const config::Parameters* from,
+                         const Study& study) const override;
   std::string change(const Candidate& to, const Candidate& from, const Study& study) const override;
 };
 

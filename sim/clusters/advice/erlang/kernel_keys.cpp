@@ -6,6 +6,7 @@
 
 #include "sim/base/say.hpp"
 #include "sim/clusters/advice/erlang/erlang.hpp"
+#include "sim/clusters/config/defaults.hpp"
 
 namespace netsplit::advice {
 namespace {
@@ -95,29 +96,29 @@ Candidate Erlang::candidate(const batch::Configuration& configuration, const std
                             const Study&, const batch::Plan&) const {
   Candidate candidate;
   for (const std::string& set : configuration.overrides.sets)
-    candidate.settings[parameter_of(set)] = set.substr(set.find('=') + 1);
+    candidate.settings.values[parameter_of(set)] = set.substr(set.find('=') + 1);
   candidate.label = candidate.strategy = "Erlang";
-  candidate.changes = candidate.settings.size();
+  candidate.changes = candidate.settings.values.size();
   return candidate;
 }
 
 /// Turning prevent_overlapping_partitions off is no remedy: it can make the names of global differ.
 std::vector<Variation> Erlang::variations(const Candidate& candidate, const Study& study) const {
-  constexpr std::int64_t kUsualTickSeconds = 60;
-  const config::Parameters own = parameters(candidate.settings);
+  const auto usual = static_cast<std::int64_t>(config::default_seconds(config::kTickTime));
+  const config::Parameters& own = candidate.settings;
   std::vector<Variation> all;
-  if (own.values.contains(kAutoConnect))
-    all.push_back({config::with_value(own, kAutoConnect, "always").values});
+  if (own.values.contains(kAutoConnect)) all.push_back({config::with_value(own, kAutoConnect, "always")});
   for (const std::int64_t seconds :
-       std::set<std::int64_t>{kUsualTickSeconds, 3 * (study.longest_pause / std::chrono::seconds{1})})
-    if (static_cast<double>(seconds) > own.seconds(config::kTickTime, kUsualTickSeconds))
-      all.push_back({config::with_value(own, config::kTickTime, fmt::format("{}s", seconds)).values});
+       std::set<std::int64_t>{usual, 3 * (study.longest_pause / std::chrono::seconds{1})})
+    if (static_cast<double>(seconds) > own.seconds(config::kTickTime))
+      all.push_back({config::with_value(own, config::kTickTime, fmt::format("{}s", seconds))});
   return all;
 }
 
-KeyChanges Erlang::key_changes(const Settings& to, const Settings* from, const Study&) const {
-  const config::Settings file{{config::Family::erlang}, parameters(from != nullptr ? *from : Settings{})};
-  return {config::changes_to(parameters(to), file), file.product};
+KeyChanges Erlang::key_changes(const config::Parameters& to, const config::Parameters* from,
+                               const Study&) const {
+  const config::Settings file{{config::Family::erlang}, from != nullptr ? *from : config::Parameters{}};
+  return {config::changes_to(to, file), file.product};
 }
 
 std::vector<std::string> Erlang::lines(const Candidate& candidate, const Study& study) const {
@@ -133,7 +134,7 @@ std::vector<std::string> Erlang::changed_lines(const Candidate& to, const Candid
 }
 
 std::string Erlang::change(const Candidate& to, const Candidate& from, const Study&) const {
-  return config::changes_text(parameters(to.settings), {{config::Family::erlang}, parameters(from.settings)});
+  return config::changes_text(to.settings, {{config::Family::erlang}, from.settings});
 }
 
 }  // namespace netsplit::advice

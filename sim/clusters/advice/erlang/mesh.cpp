@@ -8,8 +8,7 @@ namespace netsplit::advice {
 namespace {
 
 constexpr const char *kLostConnections = "count(nodedown)", *kExpulsions = "count(expel)",
-                     *kLastLoss = "last(nodedown)", *kLastConnection = "last(nodeup)",
-                     *kMeshFaultBegan = "began(fault)", *kMeshFaultEnded = "ended(fault)";
+                     *kLastLoss = "last(nodedown)", *kLastConnection = "last(nodeup)";
 
 /// What the nodes must do in a fault.
 enum class Duty : std::uint8_t { notice, stay_connected, keep_other_links, reconnect };
@@ -55,18 +54,19 @@ void Erlang::add_axes(const Cluster& cluster, Study&, batch::Plan& plan) const {
   plan.seeds = {1, cluster.size() <= 12 ? 20U : 3U};
 }
 
-std::vector<std::string> Erlang::measures(const Study&) const {
-  return {kLostConnections, kExpulsions, kLastLoss, kLastConnection, kMeshFaultBegan, kMeshFaultEnded};
+std::vector<std::string> Erlang::measures(const Study& study) const {
+  const auto [began, ended] = fault_measures(study.trials.front());
+  return {kLostConnections, kExpulsions, kLastLoss, kLastConnection, began, ended};
 }
 
 Outcome Erlang::outcome(const MeasuredRun& run, const Trial& trial, const Study& study) const {
   const auto since_fault = [&](std::string_view measure) {
-    return in_seconds(Duration{run.value(measure).value_or(0) - run.value(kMeshFaultBegan).value_or(0)});
+    return in_seconds(run.time(measure) - run.fault_start(trial));
   };
   const Fault& fault = study.faults[trial.fault];
   const bool has_lost = run.value(kLostConnections) > 0;
   Outcome outcome{.left = trial.members, .members = trial.members};
-  if (run.value(kMeshFaultEnded)) outcome.lasted = since_fault(kMeshFaultEnded);
+  outcome.lasted = run.fault_length(trial).transform(in_seconds);
   switch (duty_in(fault, fault.longest > Duration{0}, outcome.lasted.has_value())) {
     case Duty::notice:
       outcome.ending = has_lost ? Ending::recovered : Ending::stalled;

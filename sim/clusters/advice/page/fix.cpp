@@ -68,7 +68,7 @@ config::Procedure procedure_of_focus(const Advice& advice) {
   const auto present = present_row(advice);
   const bool differs = present && *present != advice.focus;
   const Subject& subject = subject_of(advice.study.system);
-  const Settings& to = advice.rows[advice.focus].candidate.settings;
+  const config::Parameters& to = advice.rows[advice.focus].candidate.settings;
   const KeyChanges known =
       subject.key_changes(to, differs ? &advice.rows[*present].candidate.settings : nullptr, advice.study);
   return (known.changes.empty() ? subject.key_changes(to, nullptr, advice.study) : known).procedure();

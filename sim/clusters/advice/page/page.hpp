@@ -150,7 +150,7 @@ inline constexpr Text kCostsTitle{"What the change does", "Qué efecto tiene el 
 /// What a review knows beyond its runs.
 struct ReviewContext {
   /// Returns the change from the user's files to a row's settings.
-  std::function<Page::Fix(const Settings& settings)> fix_to{};
+  std::function<Page::Fix(const config::Parameters& settings)> fix_to{};
   /// The files have keys that were not understood, so the verdict must not call them safe.
   bool is_unsure = false;
   /// Random cuts that split the user's cluster, but not one with the defaults. A clause. May be empty.

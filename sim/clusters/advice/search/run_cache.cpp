@@ -48,13 +48,13 @@ Advice& RunCache::advice() {
   return advice_;
 }
 
-std::optional<RowIndex> RunCache::propose(const Settings& settings, RowIndex from) {
-  const Settings& present = advice_.rows[from].candidate.settings;
+std::optional<RowIndex> RunCache::propose(const config::Parameters& settings, RowIndex from) {
+  const config::Parameters& present = advice_.rows[from].candidate.settings;
   if (!subject_of(study().system).key_changes(settings, &present, study()).can_be_recommended()) return {};
   return add(settings);
 }
 
-std::optional<RowIndex> RunCache::add(const Settings& settings) {
+std::optional<RowIndex> RunCache::add(const config::Parameters& settings) {
   for (const RowIndex r : rows_.ids())
     if (advice_.rows[r].candidate.settings == settings) return r;
   // Warnings depend on the number of members, so one scenario of each size shows them all.
@@ -67,7 +67,8 @@ std::optional<RowIndex> RunCache::add(const Settings& settings) {
     plan.scenarios.push_back(prepared_.plan.scenarios[t.index()]);
   }
   plan.sets = sets_of(settings, TrialIndex{0});
-  plan.study = to_json(sample);
+  // The warnings of a study name no group.
+  plan.study = Json::object();
   Problems problems;
   const auto prepared = batch::prepare(std::move(plan), registry_, problems);
   if (!prepared) return {};
@@ -96,7 +97,7 @@ std::size_t RunCache::conditions(RowIndex row) const {
   return std::max<std::size_t>(advice_.rows[row].candidate.configurations.size(), 1);
 }
 
-std::vector<std::string> RunCache::sets_of(const Settings& settings, TrialIndex trial) const {
+std::vector<std::string> RunCache::sets_of(const config::Parameters& settings, TrialIndex trial) const {
   const Trial& own = study().trials[trial];
   return subject_of(study().system)
       .sets_for(settings, study().faults[own.fault], own, prepared_.scenarios[trial.index()].tree);
@@ -105,13 +106,13 @@ std::vector<std::string> RunCache::sets_of(const Settings& settings, TrialIndex 
 RunCache::RunKey RunCache::key_of(RowIndex row, TrialIndex trial) {
   const auto [known, is_new] = rows_[row].keys.emplace(trial, RunKey{trial});
   if (!is_new) return known->second;
-  const auto number_of = [&](const Settings& settings) {
+  const auto number_of = [&](const config::Parameters& settings) {
     return known_sets_.emplace(sets_of(settings, trial), known_sets_.size()).first->second;
   };
   const Candidate& candidate = advice_.rows[row].candidate;
-  Settings shared = candidate.settings;
+  config::Parameters shared = candidate.settings;
   // A timer, an operator or a user's program cannot be asked beside another strategy.
-  if (candidate.availability <= Availability::needs_lease) shared.erase(std::string(kStrategyParameter));
+  if (candidate.availability <= Availability::needs_lease) shared = {.values = candidate.settings.values};
   known->second.family = number_of(shared);
   known->second.sets = number_of(candidate.settings);
   return known->second;

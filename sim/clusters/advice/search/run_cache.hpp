@@ -24,9 +24,9 @@ class RunCache {
   const Assessment& row(RowIndex row) { return advice().rows[row]; }
   const Study& study() const { return advice_.study; }
   /// Returns the row with these settings, and adds a variation if there is none. Nothing if they cannot run.
-  std::optional<RowIndex> add(const Settings& settings);
+  std::optional<RowIndex> add(const config::Parameters& settings);
   /// The same for a change of row `from`. Nothing if its keys cannot be recommended.
-  std::optional<RowIndex> propose(const Settings& settings, RowIndex from);
+  std::optional<RowIndex> propose(const config::Parameters& settings, RowIndex from);
   void set_limits(RowIndex row, const Limits& limits);
 
   template <class Is>
@@ -89,7 +89,7 @@ class RunCache {
 
   std::vector<Family> take_missing(bool keeps_rows);
   std::size_t conditions(RowIndex row) const;
-  std::vector<std::string> sets_of(const Settings& settings, TrialIndex trial) const;
+  std::vector<std::string> sets_of(const config::Parameters& settings, TrialIndex trial) const;
   RunKey key_of(RowIndex row, TrialIndex trial);
   /// `number` counts through the conditions first, and then through the seeds. Null if the run is missing.
   const Outcome* find(RowIndex row, TrialIndex trial, std::size_t number, Duration lasts);

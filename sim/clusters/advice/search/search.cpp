@@ -54,11 +54,12 @@ Search::Search(Study study, const batch::Prepared& prepared, const Registry& reg
       counted_(cache_.faults_that([](const Fault& fault) { return !fault.is_aside; })) {
   cache_.advice().purpose = options.purpose;
   if (!cache_.advice().is_review()) {
-    INVARIANT(options.defaults.empty() && options.changes.empty(), "only a review has defaults and changes");
+    INVARIANT(options.defaults == config::Parameters{} && options.changes.empty(),
+              "only a review has defaults and changes");
     return;
   }
   INVARIANT(cache_.advice().rows.size() == 1, "the plan of a review has only the user's settings");
-  for (const Settings& settings : options.changes)
+  for (const config::Parameters& settings : options.changes)
     if (const auto row = cache_.propose(settings, kOwnRow))
       cache_.advice().rows[*row].candidate.is_variation = false;
   INVARIANT(!only_compares_ || options.changes.size() == 1, "a comparison has one change");
@@ -179,8 +180,8 @@ bool Search::repair() {
   for (const Variation& variation : subject_of(cache_.study().system).variations(winner, cache_.study())) {
     if (!variation.is_repair) continue;
     // Each repair keeps those before it.
-    Settings settings = variation.settings;
-    settings.insert(cache_.row(best).candidate.settings.begin(), cache_.row(best).candidate.settings.end());
+    config::Parameters settings = variation.settings;
+    settings.values.merge(config::Values(cache_.row(best).candidate.settings.values));
     const auto row = cache_.propose(settings, best);
     if (!row) continue;
     if (!cache_.need(*row, counted_, cache_.seeds())) return false;

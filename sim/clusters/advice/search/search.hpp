@@ -16,8 +16,8 @@ struct SearchOptions {
   /// A review judges the plan's only setting.
   Purpose purpose = Purpose::choose;
   /// Only for a review: the system's defaults, and the changes to try, the smallest first.
-  Settings defaults{};
-  std::vector<Settings> changes{};
+  config::Parameters defaults{};
+  std::vector<config::Parameters> changes{};
   /// Only for a review with one change: the search makes the runs for its table, and chooses nothing.
   bool only_compares = false;
 };
