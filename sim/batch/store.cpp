@@ -294,6 +294,15 @@ std::vector<bool> Store::done() const {
   return done;
 }
 
+void Store::write_outcomes(std::span<const StoredOutcome> outcomes) try {
+  open_->make(prepared_);
+  SQLite::Transaction transaction(*open_->db);
+  storing::write_outcomes(*open_->db, outcomes);
+  transaction.commit();
+} catch (const SQLite::Exception& error) {
+  throw OutputError(say(sentence::store_failed, printable(open_->path), error.what()));
+}
+
 void Store::write(std::span<const Row> rows) {
   try {
     open_->make(prepared_);

@@ -76,6 +76,15 @@ struct StoredFailure {
   std::string what, replay;
 };
 
+/// How a run of a cluster's study has ended. Times are in seconds.
+struct StoredOutcome {
+  std::uint64_t run = 0;
+  std::string fault, setting, ending;
+  /// The occurrences in a year that its scenario stands for.
+  double per_year = 0;
+  double outage = 0, lost = 0, split_brain = 0;
+};
+
 class Store {
  public:
   /// Opens the file or makes it; an empty path keeps the results in memory. Throws BadInput: it is no results
@@ -92,6 +101,8 @@ class Store {
   /// Adds rows, all or none. Without any, a new file gets its plan. Throws OutputError; then those of earlier
   /// lots are there.
   virtual void write(std::span<const Row> rows);
+  /// Replaces the table `outcome`, which only other programs read. Throws OutputError.
+  void write_outcomes(std::span<const StoredOutcome> outcomes);
 
   /// The version that began the file, and its commit if that is known.
   const std::string& version() const;

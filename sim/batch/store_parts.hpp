@@ -46,6 +46,8 @@ MeasureIds measure_ids(SQLite::Database& db, const Prepared& prepared);
 std::optional<std::string> unknown_measure(SQLite::Database& db, const Prepared& prepared);
 
 void write_plan(SQLite::Database& db, const Prepared& prepared);
+/// Replaces the table `outcome`.
+void write_outcomes(SQLite::Database& db, std::span<const StoredOutcome> outcomes);
 /// The plan and its scenarios, as they were when the file was begun. Also throws BadInput.
 Plan read_plan_of(SQLite::Database& db, const std::string& path, const Found& found);
 /// A measure that the file does not know is left out.

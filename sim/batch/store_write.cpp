@@ -139,6 +139,18 @@ void write_plan(SQLite::Database& db, const Prepared& prepared) {
   write_configurations(db, prepared);
 }
 
+void write_outcomes(SQLite::Database& db, std::span<const StoredOutcome> outcomes) {
+  db.exec(R"sql(
+DROP TABLE IF EXISTS outcome;
+CREATE TABLE outcome (run INTEGER PRIMARY KEY REFERENCES run, fault TEXT NOT NULL, setting TEXT NOT NULL, ending TEXT NOT NULL,
+  per_year REAL NOT NULL, outage REAL NOT NULL, lost REAL NOT NULL, split_brain REAL NOT NULL);
+)sql");
+  SQLite::Statement row(db, "INSERT INTO outcome VALUES (?, ?, ?, ?, ?, ?, ?, ?)");
+  for (const StoredOutcome& one : outcomes)
+    insert(row, static_cast<std::int64_t>(one.run), one.fault, one.setting, one.ending, one.per_year,
+           one.outage, one.lost, one.split_brain);
+}
+
 void write_rows(SQLite::Database& db, const Prepared& prepared, std::span<const Row> rows,
                 const MeasureIds& measures, const std::function<std::string(std::uint64_t)>& replay) {
   SQLite::Statement run(db, "INSERT INTO run VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)");

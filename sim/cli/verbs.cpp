@@ -9,8 +9,8 @@ namespace {
 
 /// Gives --force to the commands that write files, and --program to those that read protocols.
 std::vector<Command> with_shared_flags(std::vector<Command> all) {
-  constexpr std::string_view kWriters[] = {"run",    "check",  "why",    "verify", "hunt", "validate",
-                                           "review", "replay", "course", "lab",    "grade"};
+  constexpr std::string_view kWriters[] = {"run",      "check",  "why",    "verify", "hunt",
+                                           "validate", "replay", "course", "lab",    "grade"};
   for (Command& command : all)
     if (std::ranges::contains(kWriters, command.word)) command.flags.push_back(kForceFlag);
   constexpr std::string_view kWithout[] = {"new", "conform", "gui", "completion"};

@@ -22,9 +22,9 @@ std::string card_head(const std::string& title, const std::string& about) {
 }
 
 std::string html_top(const std::vector<VerdictSpan>& spans, const std::vector<std::string>& paragraphs,
-                     const std::vector<ReportField>& fields, Language language) {
+                     const std::vector<ReportField>& fields, Language language, std::string_view first) {
   constexpr Text kAssumedTag{"assumed", "supuesto"};
-  std::string verdict, leads, boxes;
+  std::string verdict, leads(first), boxes;
   for (const VerdictSpan& span : spans)
     verdict += span.is_harm ? html_element("em", html_text(span.text)) : html_text(span.text);
   for (const std::string& paragraph : paragraphs) leads += with_class("p", "lead", html_text(paragraph));

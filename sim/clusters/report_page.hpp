@@ -31,9 +31,9 @@ std::string html_element(std::string_view opening, std::string_view content);
 /// Empty without content.
 std::string with_class(std::string_view tag, std::string_view classes, std::string_view content);
 std::string card_head(const std::string& title, const std::string& about);
-/// The verdict, the paragraphs below it, and the fields.
+/// The verdict, the paragraphs below it, and the fields. `first` is markup that comes before the paragraphs.
 std::string html_top(const std::vector<VerdictSpan>& spans, const std::vector<std::string>& paragraphs,
-                     const std::vector<ReportField>& fields, Language language);
+                     const std::vector<ReportField>& fields, Language language, std::string_view first = "");
 /// A list that is closed until the reader opens it. Empty without items.
 std::string html_fold(std::string_view title, const std::vector<std::string>& items);
 /// A whole file. `body` is markup.

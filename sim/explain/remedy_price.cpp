@@ -5,6 +5,7 @@
 
 #include "sim/causes/walk/shortfall.hpp"
 #include "sim/report/ending_text.hpp"
+#include "sim/report/measures/worsening.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/words/words.hpp"
 
@@ -75,7 +76,7 @@ UserText slower_reactions(const Blueprint& before, const Blueprint& after) {
     for (std::size_t l = 0; l < old.stack.size(); ++l) {
       const auto was = reaction_of(old.stack[l], old, before.seed),
                  is = reaction_of(changed.stack[l], changed, before.seed);
-      if (was && is && was->within > Duration{0} && is->within > was->within + was->within / 10 &&
+      if (was && is && was->within > Duration{0} && is_clearly_more(is->within, was->within) &&
           named.insert(old.stack[l].name).second)
         slower = joined(slower, "; ",
                         say(kRemedySlows, old.stack[l].name, both(to_three_digits(is->within)),
@@ -104,11 +105,7 @@ bool avoids_the_test(const Simulation& before, const Simulation& after) {
   if (untested(after) > untested(before) || run_warnings(after).size() > run_warnings(before).size())
     return true;
   const RunEnding was = ending_of(before), is = ending_of(after);
-  const auto is_new = [&](const RunEnding::Amount& harm) {
-    return std::ranges::none_of(was.harms,
-                                [&](const auto& old) { return was.entry(old).name == is.entry(harm).name; });
-  };
-  if (!was.harms.empty() && is.harms.size() <= was.harms.size() && std::ranges::any_of(is.harms, is_new))
+  if (!was.harms.empty() && is.harms.size() <= was.harms.size() && worsening(was, is).has_new_harm())
     return true;
   return (is.kind() == RunEnding::Kind::stopped && was.kind() != is.kind()) ||
          4 * is.requests.ok < was.requests.ok ||
@@ -120,32 +117,22 @@ RemedyPrice price_of_change(const Simulation& before, const Simulation& after, s
   const RunEnding was = ending_of(before), is = ending_of(after);
   RemedyPrice price;
   const auto add = [&](const UserText& part) { price.says = joined(price.says, "; ", part); };
-  const auto add_if_worse = [&](const RunEnding::Amount& amount,
-                                const std::vector<RunEnding::Amount>& former) {
-    const bool is_worse = std::ranges::none_of(former, [&](const RunEnding::Amount& old) {
-      return was.entry(old).name == is.entry(amount).name && amount.value <= old.value + old.value / 10;
-    });
-    if (is_worse) add(amount_text(is, amount, after.blueprint()));
-    return is_worse;
+  const auto add_amount = [&](const RunEnding::Amount& amount) {
+    add(amount_text(is, amount, after.blueprint()));
   };
-  const auto listed = [](const std::optional<RunEnding::Amount>& amount) {
-    return amount ? std::vector{*amount} : std::vector<RunEnding::Amount>{};
+  const Worsening worse = worsening(was, is);
+  const auto is_violation = [&](const RunEnding::Amount& state) {
+    return is.entry(state).harm == Harm::violation;
   };
-  for (const RunEnding::Amount& harm : is.harms)
-    price.does_harm = add_if_worse(harm, was.harms) || price.does_harm;
-  for (const RunEnding::Amount& anomaly : is.anomalies) add_if_worse(anomaly, was.anomalies);
-  const auto is_new = [&](const RunEnding::Amount& state) {
-    return std::ranges::none_of(was.bad_states,
-                                [&](const auto& old) { return was.entry(old).name == is.entry(state).name; });
-  };
-  if (std::ranges::any_of(is.bad_states, is_new)) add(bad_state_text(is));
-  for (const RunEnding::Amount& state : is.bad_states)
-    price.does_harm = price.does_harm || (is_new(state) && is.entry(state).harm == Harm::violation);
-  const bool kills = is.killed_members && add_if_worse(*is.killed_members, listed(was.killed_members));
-  if (const std::int64_t more = nodes_down(after) - nodes_down(before); more > 0 && !kills)
+  price.does_harm = !worse.harms.empty() || std::ranges::any_of(worse.bad_states, is_violation);
+  std::ranges::for_each(worse.harms, add_amount);
+  std::ranges::for_each(worse.anomalies, add_amount);
+  if (!worse.bad_states.empty()) add(bad_state_text(is));
+  if (worse.killed_members) add_amount(*worse.killed_members);
+  else if (const std::int64_t more = nodes_down(after) - nodes_down(before); more > 0)
     add(say(kRemedyStops, more));
-  if (is.outage) add_if_worse(*is.outage, listed(was.outage));
-  if (is.requests.not_ok > was.requests.not_ok + was.requests.not_ok / 10)
+  if (worse.outage) add_amount(*worse.outage);
+  if (worse.fails_more_requests)
     add(say(kRemedyCosts, count_text(is.requests.not_ok), count_text(was.requests.not_ok)));
   // A late answer is no price for a request that would have failed.
   const bool serves_more = 2 * is.requests.not_ok < was.requests.not_ok;

@@ -313,7 +313,7 @@ TEST_CASE("advice that all groups share names none of them, and counts those who
 TEST_CASE("of a live cluster's short pause the answer is the duration that kills nobody") {
   const std::string members = source_dir() + "/docs/examples/members/a.json";
   const Ended ended =
-      call({"compare", "--members", members, "--splits", "pause,crash", "--strategies",
+      call({"review", "--members", members, "--splits", "pause,crash", "--strategies",
             "keep-majority,keep-oldest", "--over", "stable-after=7s,20s", "--seeds", "1..3", "--lang", "en"});
   INFO(ended.out << ended.err);
   CHECK(has(ended.out, "keep-majority with stable-after = 20s"));

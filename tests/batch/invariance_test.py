@@ -106,7 +106,7 @@ class Invariance(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             strategies = ["--strategies", "keep-majority,lease-majority", "--seeds", "1..5"]
             netsplit(
-                "compare", "--nodes", "3", "--splits", "crash", "--strategies", "down-all", "--seeds", "1..1", "--out", folder
+                "review", "--nodes", "3", "--splits", "crash", "--strategies", "down-all", "--seeds", "1..1", "--out", folder
             )
             answer = netsplit("compare", f"{folder}/splits/crash.other.json", *strategies)
         first, second = (row["columns"]["one-cluster.seconds"]["mean"] for row in answer["rows"])

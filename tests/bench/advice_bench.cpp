@@ -1,4 +1,4 @@
-// The whole answer of `compare --nodes`, from the start of the program to its advice.
+// The whole answer of `review --nodes`, from the start of the program to its advice.
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -18,7 +18,7 @@ namespace {
 BenchRow whole_answer(int members, std::vector<std::string> words) {
   const auto program = std::filesystem::read_symlink("/proc/self/exe").parent_path() / "../netsplit";
   words.insert(words.begin(),
-               {program.string(), "compare", "--nodes", fmt::to_string(members), "--zones", "3"});
+               {program.string(), "review", "--nodes", fmt::to_string(members), "--zones", "3"});
   std::vector<char*> arguments(words.size() + 1);
   for (std::size_t i = 0; i < words.size(); ++i) arguments[i] = words[i].data();
   const pid_t child = fork();

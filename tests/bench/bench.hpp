@@ -63,7 +63,7 @@ std::vector<BenchCase> link_cases();
 /// and what writing the rows costs. Measured by the wall clock where threads are compared.
 std::vector<BenchCase> batch_cases();
 
-/// `compare --nodes` as a user runs it. The time includes all of its processes.
+/// `review --nodes` as a user runs it. The time includes all of its processes.
 std::vector<BenchCase> advice_cases();
 
 /// A run alone, with its trace, and with each export for another program.

@@ -217,7 +217,7 @@ TEST_CASE("examples that help names are found from any folder") {
       call({"hunt", "arena/2-2", "--set", "strategy=auto-down", "--break", "1", "--vary", "split", "--quiet"},
            calling)
           .code == 0);
-  CHECK(call({"compare", "--members", "docs/examples/members/a.json", "--splits", "role-edge", "--strategies",
+  CHECK(call({"review", "--members", "docs/examples/members/a.json", "--splits", "role-edge", "--strategies",
               "keep-oldest", "--seeds", "1..2"},
              calling)
             .code == 0);

@@ -101,7 +101,7 @@ class Redis(Operator):
 
     def test_the_steps_of_compare_keep_the_data(self):
         self.begin("mymaster")
-        steps = self.ask("compare", "--system", "redis", "--nodes", 3, "--zones", 3, *self.flags)["steps"]
+        steps = self.ask("review", "--system", "redis", "--nodes", 3, "--zones", 3, *self.flags)["steps"]
         self.assertTrue(self.follow(self.redis, steps))
         self.restart_and_check()
         self.undo_and_check(steps)
@@ -123,7 +123,7 @@ class Patroni(Operator):
     def test_each_answer_leaves_a_primary_with_all_data(self):
         patroni = self.patroni = real_clusters.Patroni(self)
         version = "--product", product("patroni", "patroni", "--version")
-        compare = "compare", "--system", "postgres", "--nodes", 3, "--zones", 3, *version
+        compare = "review", "--system", "postgres", "--nodes", 3, "--zones", 3, *version
         self.rows = 1000
         patroni.sql("CREATE TABLE orders AS SELECT generate_series(1, 1000)")
         before = patroni.settings()

@@ -48,8 +48,9 @@ ClusterAnswer answer_plan(const std::function<batch::Plan(const advice::ClusterR
   Problems problems;
   const auto prepared = batch::prepare(plan_for(request.cluster), registry, problems);
   if (!prepared) throw BadInput(std::move(problems));
-  inquiry::Inquiry asked(*prepared, review::study_in(*prepared, names), {}, registry,
-                         on_threads(programs, task.go_on));
+  advice::Study study = advice::study_of(prepared->plan).value();
+  study.names = names;
+  inquiry::Inquiry asked(*prepared, std::move(study), {}, registry, on_threads(programs, task.go_on));
   return finished(asked, {}, task);
 } catch (const BadInput& error) {
   return {.message = error.problems().to_text(task.language)};

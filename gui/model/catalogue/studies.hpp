@@ -11,7 +11,7 @@ namespace netsplit::gui::builder {
 
 /// Whether the choice is the strategy of a cluster.
 bool is_strategy(const Parameter& choice);
-/// The study of `compare --nodes N --zones LIST` for these members, with their settings and their network.
+/// The study of `review --nodes N --zones LIST` for these members, with their settings and their network.
 /// Throws BadInput.
 batch::Plan usual_faults_plan(const Json& tree, const Tier& members, const Scenario& scenario,
                               advice::ClusterRequest request = {});

@@ -17,7 +17,10 @@ constexpr ClusterField kAkkaForm[] = {
     kPauseField,
     kFailoverField,
     {config::Field::lease, {"Lease service", "Servicio de concesiones"}, "", true},
-    {config::Field::discovery, {"Assume seed nodes", "Suponer nodos semilla"}, "seed-nodes", true}};
+    {config::Field::discovery, {"Assume seed nodes", "Suponer nodos semilla"}, "seed-nodes", true},
+    {config::Field::sharding, {"Sharding", "Sharding"}, "", true},
+    {config::Field::workload, {"StatefulSet", "StatefulSet"}, "stateful-set", true},
+    {config::Field::min_ready, {"Rollout wait", "Espera del despliegue"}, "…s"}};
 constexpr std::array<ClusterField, 5> database_form(const Text& arbiter_zones) {
   return {{kMembersField,
            kZonesField,

@@ -10,6 +10,7 @@
 #include "gui/model/recording/verdicts.hpp"
 #include "sim/base/display.hpp"
 #include "sim/report/measures/measures.hpp"
+#include "sim/report/measures/worsening.hpp"
 #include "sim/run/setup/field_text.hpp"
 
 namespace netsplit::gui {
@@ -111,6 +112,7 @@ Outcome outcome_of(Player& player, const std::vector<std::string>& names) {
   Outcome outcome{std::move(recording), {}};
   if (player.recording().failure) return outcome;
   player.at(player.recording().end());
+  outcome.ending = ending_of(player.simulation());
   const std::vector<batch::MeasureSource> sources = batch::measure_sources(*player.recording().blueprint, {});
   for (const batch::MeasureSource& source : sources) {
     const batch::MeasureEntry& entry = source.entry;
@@ -170,6 +172,8 @@ std::vector<Delta> deltas(const Outcome& first, const Outcome& second, Language 
   std::vector<Delta> found, neither;
   for (Delta& verdict : verdicts(*first.recording, *second.recording, language))
     (verdict.better != 0 ? found : neither).push_back(std::move(verdict));
+  std::vector<std::string> in_only_one = worsening(first.ending, second.ending).new_failures;
+  in_only_one.append_range(worsening(second.ending, first.ending).new_failures);
   auto gravest = batch::Failing::none;
   std::optional<Delta> against;
   for (const Measured& a : first.measures) {
@@ -177,7 +181,7 @@ std::vector<Delta> deltas(const Outcome& first, const Outcome& second, Language 
                                 [&](const Measured& other) { return other.name == a.name; });
     if (b == second.measures.end() || a.value == b->value) continue;
     // That it holds in the end says less than for how long it did.
-    const bool is_graver = a.failing < gravest && (a.value.value_or(0) == 0) != (b->value.value_or(0) == 0);
+    const bool is_graver = a.failing < gravest && std::ranges::contains(in_only_one, a.name);
     if (a.is_state && !is_graver) continue;
     const std::string& title = a.title.in(language);
     const std::string name = title.empty() ? a.name : title;

@@ -13,6 +13,7 @@
 #include "sim/base/quantity.hpp"
 #include "sim/base/text.hpp"
 #include "sim/report/measures/harm.hpp"
+#include "sim/report/measures/run_ending.hpp"
 
 namespace netsplit::gui {
 
@@ -37,6 +38,8 @@ struct Measured {
 struct Outcome {
   std::shared_ptr<const Recording> recording;
   std::vector<Measured> measures;
+  /// Empty if the run has crashed.
+  RunEnding ending{};
 };
 
 /// Returns the outcome of a recorded run. Leaves the player at the end of the run.

@@ -1,5 +1,5 @@
 #pragma once
-// `compare --nodes`, `review` and `replay` for the browser application. Workers share no memory, so each has
+// `review` and `replay` for the browser application. Workers share no memory, so each has
 // a copy of the search. The page deals out the runs, and gives every result to every worker.
 
 #include <functional>

@@ -115,6 +115,7 @@ int run_or_merge(const Arguments& arguments, const Terminal& terminal) {
 
 std::vector<Flag> batch_flags() {
   std::vector<Flag> flags = plan_flags();
+  flags.append_range(members_flags());
   const std::vector<Flag> others = {
       {"--part",
        "",

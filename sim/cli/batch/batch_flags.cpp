@@ -259,7 +259,7 @@ std::vector<Flag> plan_flags() {
                                     {"--quiet", "-q", "", {"show no progress", "no muestra el progreso"}}};
   std::vector<Flag> flags;
   for (const std::vector<Flag>& part :
-       {under_heading(FlagGroup::batch, runs), under_heading(FlagGroup::store, store), members_flags(),
+       {under_heading(FlagGroup::batch, runs), under_heading(FlagGroup::store, store),
         under_heading(FlagGroup::settings, config_flags()), others})
     flags.insert(flags.end(), part.begin(), part.end());
   return flags;
@@ -278,6 +278,15 @@ void check_stands_alone(const Arguments& arguments, std::string_view allowed) {
   for (const std::string_view flag : {"--over", "--strategies", "--seeds", "--seed", "--set", "--variant",
                                       "--plan", "--max-events", "--config"})
     if (flag != allowed && arguments.has(flag)) throw BadInput(std::string(flag), say(kBatchOnlyAlone));
+}
+
+std::optional<batch::SeedRange> seeds_of(const Arguments& arguments) {
+  const auto text = arguments.value("--seeds");
+  if (!text) return {};
+  Problems problems;
+  const auto seeds = batch::read_seeds(*text, "--seeds", problems);
+  if (!seeds) throw BadInput(std::move(problems));
+  return seeds;
 }
 
 unsigned jobs_of(const Arguments& arguments) {

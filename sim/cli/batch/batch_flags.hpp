@@ -14,12 +14,15 @@
 
 namespace netsplit::cli {
 
-/// --over, --strategies, --seeds, --set, --variant, --members, --splits, --plan, --jobs, --output, --force,
+/// --over, --strategies, --seeds, --set, --variant, --plan, --jobs, --output, --force,
 /// --max-events, --quiet.
 std::vector<Flag> plan_flags();
 
 /// --jobs, else as many as there are cores for this process. Throws BadInput.
 unsigned jobs_of(const Arguments& arguments);
+
+/// The range of --seeds, if it is given. Throws BadInput.
+std::optional<batch::SeedRange> seeds_of(const Arguments& arguments);
 
 /// Prepares and checks what is to be run; warnings go to standard error. The words are scenarios, or one
 /// results file. `measures` are wanted beside those of the plan. `members` stands for scenarios, which are or

@@ -9,7 +9,10 @@
 #include "sim/cli/batch/batch_part.hpp"
 #include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
+#include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
+#include "sim/clusters/advice/outcomes.hpp"
+#include "sim/run/version.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -50,6 +53,14 @@ std::string missing_lines(const batch::Merged& merged, const std::string& path, 
   return text + format(language, kMergeMissingHere, terminal.program, shell_file(path));
 }
 
+/// The results of another version stay as that version would have written them.
+void add_outcomes(const std::string& path, const Terminal& terminal) {
+  const batch::Prepared prepared = batch::stored_batch(path, registry_with(terminal.programs));
+  if (prepared.plan.study.is_null() || prepared.version != version()) return;
+  batch::Store store(path, prepared);
+  advice::store_outcomes(prepared, store);
+}
+
 }  // namespace
 
 int merge_parts(const Arguments& arguments, const Terminal& terminal) {
@@ -80,6 +91,7 @@ int merge_parts(const Arguments& arguments, const Terminal& terminal) {
   std::string text = format(language, kMergeDone, count_text(static_cast<std::int64_t>(merged.runs)),
                             merged.files, shell_file(*output));
   const bool is_whole = merged.runs == merged.rows;
+  if (is_whole) add_outcomes(*output, terminal);
   text += is_whole ? format(language, kMergeAgain, shell_file(*output), terminal.program)
                    : missing_lines(merged, *output, terminal);
   print(terminal, text);

@@ -9,6 +9,7 @@
 #include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/sentences.hpp"
+#include "sim/clusters/advice/outcomes.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -88,6 +89,8 @@ BatchEnd run_with_progress(const batch::Prepared& prepared, const Registry& regi
   end.seconds = bar.seconds();
   bar.clear();
   tell_without_row(end.progress, terminal);
+  if (!path.empty() && !store.part() && end.progress.done() > end.progress.before)
+    advice::store_outcomes(prepared, store);
   if (end.progress.done() + end.progress.without_row < end.progress.total) {
     end.signal = Interrupts::signal();
     const auto done = count_text(static_cast<std::int64_t>(end.progress.done()));

@@ -14,6 +14,7 @@
 #include "sim/batch/figure.hpp"
 #include "sim/batch/goal.hpp"
 #include "sim/cli/batch/batch_flags.hpp"
+#include "sim/cli/batch/before_after.hpp"
 #include "sim/cli/batch/compare.hpp"
 #include "sim/cli/batch/comparison.hpp"
 #include "sim/cli/batch/members_flags.hpp"
@@ -30,8 +31,8 @@
 namespace netsplit::cli {
 namespace {
 
-constexpr const char* kOutNames[] = {"table.csv",  "table.md",    "table.tex",
-                                     "figure.svg", "report.html", "plan.json"};
+constexpr const char* kOutNames[] = {"table.csv", "table.md",    "table.tex", "figure.svg",
+                                     "chart.svg", "report.html", "plan.json"};
 constexpr Text kCompareOwnPlan{"plan.json there is the plan itself, and {0} would change it",
                                "el plan.json de ahí es el propio plan, y {0} lo cambiaría"};
 constexpr Text kCompareXNeedsOut{"the picture needs a folder", "la figura necesita una carpeta"};
@@ -44,13 +45,16 @@ constexpr Text kOneMeasure{"name one measure, such as messages.sent",
                            "indique una sola medida, como messages.sent"};
 constexpr Text kCompareMore{"All measures, their intervals and the method: --details\n",
                             "Todas las medidas, sus intervalos y el método: --details\n"};
+constexpr Text kNoStudyThere{"these results are no study of a cluster",
+                             "estos resultados no son el estudio de un clúster"},
+    kNoStudyThereHint{"to read them: {} compare {}", "para leerlos: {} compare {}"};
 constexpr Text kComparePlan{"Plan {0} · netsplit {1} · again: {2}\n",
                             "Plan {0} · netsplit {1} · otra vez: {2}\n"};
 
 /// Whether a flag asks for all runs of the plan, or for tables that need them.
 bool wants_whole_grid(const Arguments& arguments) {
-  constexpr std::string_view kFlags[] = {"--exhaustive", "--output", "--seeds", "--over",      "--plan",
-                                         "--columns",    "--cell",   "--x",     "--max-events"};
+  constexpr std::string_view kFlags[] = {"--exhaustive", "--output", "--over", "--plan",
+                                         "--columns",    "--cell",   "--x",    "--max-events"};
   return std::ranges::any_of(kFlags, [&](std::string_view flag) { return arguments.has(flag); });
 }
 
@@ -62,17 +66,16 @@ bool can_add_runs(const batch::Prepared& prepared, const batch::Store& store, co
          batch::check_programs(prepared.plan, terminal.programs).empty();
 }
 
-/// An empty store gets a search, and with --out its runs. A complete store needs only the runs for limits and
+/// An empty store gets a search. A complete store needs only the runs for limits and
 /// remedies. Nothing if a run did not finish, or after a signal.
 std::optional<advice::Advice> search_with_progress(const batch::Prepared& prepared, const Registry& registry,
-                                                   batch::Store& store, const Arguments& arguments,
+                                                   const batch::Store& store, const Arguments& arguments,
                                                    const Terminal& terminal) {
   constexpr Text kSearching{"testing settings, limits and remedies: {} runs",
                             "probando ajustes, límites y remedios: {} ejecuciones"};
   advice::Study study = advice::study_of(prepared.plan).value();
   advice::SearchOptions options;
-  if (store.runs().empty()) options.keeps_rows = arguments.has("--out");
-  else options.grid = advice::stored_grid(study, prepared, store);
+  if (!store.runs().empty()) options.grid = advice::stored_grid(study, prepared, store);
   const Interrupts interrupts;
   ProgressBar bar(terminal, arguments.has("--quiet"));
   const auto go_on = [&](std::uint64_t runs) {
@@ -86,7 +89,6 @@ std::optional<advice::Advice> search_with_progress(const batch::Prepared& prepar
   } catch (const BadInput&) {
     return {};
   }
-  if (options.keeps_rows) store.write(asked.search()->plan_rows());
   return asked.search()->advice();
 }
 
@@ -175,7 +177,7 @@ bool keeps_plan(const Arguments& arguments, const batch::Prepared& prepared, con
   const bool is_input = plan && replaces_input(folder + "/plan.json", *plan),
              is_own = is_comparison_folder(folder);
   for (const std::string_view name : kOutNames)
-    if (name != "plan.json" || !is_input)
+    if ((name != "plan.json" || !is_input) && (name != "chart.svg" || !prepared.plan.study.is_null()))
       check_replaceable(arguments, "--out", fmt::format("{}/{}", folder, name), is_own);
   if (!is_input) return false;
   for (const std::string_view flag :
@@ -192,8 +194,9 @@ std::string program_of(const batch::Prepared& prepared) {
 }
 
 /// Returns the command that prints this table again.
-std::string again(const Arguments& arguments, const Terminal& terminal, const std::string& path) {
-  std::string line = terminal.program + " compare";
+std::string again(const Arguments& arguments, const Terminal& terminal, const std::string& path,
+                  std::string_view verb) {
+  std::string line = fmt::format("{} {}", terminal.program, verb);
   const auto add = [&](std::initializer_list<std::string_view> flags) {
     for (const std::string_view flag : flags)
       for (const std::string& value : arguments.values(flag))
@@ -204,7 +207,7 @@ std::string again(const Arguments& arguments, const Terminal& terminal, const st
     add({"--members"});
     for (const auto& [field, value] :
          typed_fields(arguments, config::Field::nodes, advice::kLastScenarioField))
-      line += fmt::format(" --{} {}", key_of(field), shell_word(value));
+      line += fmt::format(" --{}{}", key_of(field), value.empty() ? "" : " " + shell_word(value));
     if (arguments.has("--exhaustive")) line += " --exhaustive";
     add({"--splits", "--over", "--strategies", "--seeds", "--set", "--variant", "--plan", "--max-events",
          "--config", "--product"});
@@ -229,14 +232,6 @@ std::optional<batch::Abscissa> abscissa(const Arguments& arguments, const batch:
   auto x = batch::abscissa_of(*name, prepared.plan, problems);
   if (!x) throw BadInput(std::move(problems));
   return x;
-}
-
-/// Returns the name of the measure that counts running members, or an empty string. Operators need this
-/// column even if there is only one strategy.
-std::string members_left(const batch::Prepared& prepared) {
-  const auto found = std::find_if(prepared.measures.begin(), prepared.measures.end(),
-                                  [](const auto& entry) { return entry.meaning.counts_nodes(); });
-  return found == prepared.measures.end() ? "" : found->name;
 }
 
 /// Requires the name of an axis or of one column. Throws BadInput.
@@ -295,7 +290,7 @@ ComparedRuns make_runs(const batch::Prepared& prepared, const Registry& registry
   return made;
 }
 
-int compare_rows(const Arguments& arguments, const Terminal& terminal, bool must_recommend) {
+int compare_rows(const Arguments& arguments, const Terminal& terminal, bool is_review) {
   if (arguments.has("--print-faults")) {
     print_bytes(
         advice::subject_of(advice::system_called(arguments.value("--system").value_or("pekko"))).catalogue());
@@ -309,6 +304,9 @@ int compare_rows(const Arguments& arguments, const Terminal& terminal, bool must
   const auto members = members_plan(arguments, terminal);
   const std::string folder = out ? *out + "/splits" : "";
   const batch::Prepared prepared = prepare(arguments, registry, terminal, members, folder, keys);
+  if (is_review && prepared.plan.study.is_null())
+    throw BadInput(printable(path), say(kNoStudyThere),
+                   say(kNoStudyThereHint, terminal.program, shell_file(path)));
   const auto x = abscissa(arguments, prepared);
   const ComparisonGoal goal = goal_of(arguments, prepared);
   const bool has_plan = out && keeps_plan(arguments, prepared, *out);
@@ -330,7 +328,6 @@ int compare_rows(const Arguments& arguments, const Terminal& terminal, bool must
   if (end.signal != 0 && end.progress.done() == 0) return exit_code::interrupted(end.signal);
 
   Comparison comparison(prepared, *store, terminal, head);
-  const bool recommends = advice && advice->finding == advice::Finding::recommended;
   if (advice) comparison.set_advice(std::move(*advice));
   const ComparisonSpec own = own_comparison(prepared.plan, registry);
   comparison.make_tables(keys, own, goal);
@@ -339,13 +336,13 @@ int compare_rows(const Arguments& arguments, const Terminal& terminal, bool must
       return run_trial(trial, registry, in_memory, arguments, terminal);
     });
   if ((prepared.scenarios.size() > 1 && !comparison.has_advice()) || arguments.has("--cell"))
-    comparison.make_matrix(arguments.value("--cell").value_or(members ? members_left(prepared) : ""));
+    comparison.make_matrix(arguments.value("--cell").value_or(""));
   const auto runs = store->runs();
   const auto as_stated =
       std::count_if(runs.begin(), runs.end(), [](const auto& run) { return run.as_stated; });
   std::string closing = filled_line(prepared, terminal);
   if (end.progress.total > 0) closing += closing_lines(end, static_cast<std::uint64_t>(as_stated), terminal);
-  const std::string command = again(arguments, terminal, path);
+  const std::string command = again(arguments, terminal, path, is_review ? "review" : "compare");
   if (is_json) print_bytes(to_report_json(comparison.json()));
   else comparison.show(arguments.has("--details"));
   if (arguments.has("--details") && !is_json) {
@@ -360,12 +357,17 @@ int compare_rows(const Arguments& arguments, const Terminal& terminal, bool must
   if (out) comparison.write(*out, command, closing, x, !has_plan);
   const int code = code_of(end, *store);
   if (code != exit_code::as_stated) return code;
-  return tell_untested(prepared, *store, terminal) || (must_recommend && !recommends)
+  return tell_untested(prepared, *store, terminal) || (is_review && !comparison.recommends())
              ? exit_code::not_as_stated
              : code;
 }
 
 int compare(const Arguments& arguments, const Terminal& terminal) {
+  constexpr Text kStrictNeedsTwo{
+      "this flag needs two results files: compare BEFORE AFTER --strict",
+      "esta opción necesita dos archivos de resultados: compare ANTES DESPUÉS --strict"};
+  if (names_two_results(arguments)) return compare_before_after(arguments, terminal);
+  if (arguments.has("--strict")) throw BadInput("--strict", say(kStrictNeedsTwo));
   return compare_rows(arguments, terminal, false);
 }
 
@@ -380,18 +382,21 @@ Command compare_command() {
   command.word = "compare";
   command.about = {"Find the best setting: run each one with the same random seeds, and compare.",
                    "Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara."};
-  command.usage = "SCENARIO… | RESULTS [flags]";
+  command.usage = "SCENARIO… | RESULTS [RESULTS] [flags]";
   command.more = {
       "Prints a recommendation, and a table with the best setting first. Harm decides first, then your expectations, bad ends "
       "and the other columns (docs/guides/compare.md). "
-      "RESULTS is a file of `batch`: its runs are not repeated. Without -o no results are kept. For the settings of a real cluster, use `review`.",
+      "RESULTS is a file of `batch`: its runs are not repeated. Two such files give what got better and worse. Without -o no results are kept. For the settings of a real cluster, use `review`.",
       "Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide primero el daño, y luego sus expectativas, "
       "los finales malos y las demás columnas (docs/guides/compare.md). RESULTS es un archivo de `batch`: sus ejecuciones no se "
-      "repiten. Sin -o no se guardan los resultados. Para los ajustes de un clúster real, use `review`."};
-  command.exit = {"0 compared, 1 a row is untested, 2 wrong input, 4 protocol crashed",
-                  "0 comparado, 1 hay una fila sin probar, 2 entrada incorrecta, 4 falló un protocolo"};
+      "repiten. Con dos archivos así, se muestra qué ha mejorado y qué ha empeorado. Sin -o no se guardan los resultados. Para los ajustes de un clúster real, use `review`."};
+  command.exit = {
+      "0 compared, 1 a row is untested or --strict fails, 2 wrong input, 4 protocol crashed",
+      "0 comparado, 1 hay una fila sin probar o falla --strict, 2 entrada incorrecta, 4 falló un protocolo"};
   command.flags = plan_flags();
-  for (const Flag& flag : advice_flags()) command.flags.push_back(flag);
+  // A stored study takes these without new runs.
+  for (const Flag& flag : members_flags())
+    if (flag.name == "--rates" || flag.name == "--lease") command.flags.push_back(flag);
   const std::vector<Flag> own = {
       {"--details",
        "",
@@ -402,6 +407,11 @@ Command compare_command() {
        "",
        "",
        {"print the answer and the table as JSON", "imprime la respuesta y la tabla como JSON"}},
+      {"--strict",
+       "",
+       "",
+       {"with two results files: exit with 1 if a fault ends worse",
+        "con dos archivos de resultados: sale con 1 si un fallo acaba peor"}},
       {"--minimize",
        "",
        "MEASURE",

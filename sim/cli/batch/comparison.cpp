@@ -14,8 +14,10 @@
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/clusters/advice/matrix_picture.hpp"
 #include "sim/clusters/advice/page/page.hpp"
+#include "sim/clusters/advice/page/study_chart.hpp"
 #include "sim/clusters/advice/report.hpp"
 #include "sim/clusters/advice/results_answer.hpp"
+#include "sim/clusters/advice/wording.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/trace/output_file.hpp"
 
@@ -139,11 +141,9 @@ Json Comparison::json() const {
            {"runs", store_.runs().size()},
            {"planned-runs", prepared_.rows()}};
   if (advice_) {
-    // The store of a search has only runs that the search has counted.
     const bool has_batch = advice_->runs > 0 || !advice_->is_searched;
     std::uint64_t events = advice_->search_events;
-    for (const batch::RunFacts& run : store_.runs())
-      events += has_batch ? static_cast<std::uint64_t>(run.events) : 0;
+    for (const batch::RunFacts& run : store_.runs()) events += static_cast<std::uint64_t>(run.events);
     if (!has_batch) all.add("runs", advice_->search_runs);
     all.add("further-runs", has_batch ? advice_->search_runs : 0).add("events", events);
     const Json own = advice::advice_json(*advice_, prepared_, terminal_.program, terminal_.language);
@@ -289,9 +289,42 @@ void Comparison::show_details() const {
   print(terminal_, "\n");
 }
 
+void Comparison::write_study(const std::string& folder) const {
+  const Language language = terminal_.language;
+  const advice::Page page = advice::page_of(*advice_, prepared_, terminal_.program, language);
+  std::string markdown = "# " + in_markdown(page.verdict_text()) + "\n\n", latex;
+  const auto add_paragraphs = [&](const std::vector<std::string>& paragraphs) {
+    for (const std::string& text : paragraphs) markdown += text.empty() ? "" : in_markdown(text) + "\n\n";
+  };
+  const auto add_grid = [&](const std::string& title, const batch::Grid& grid) {
+    markdown += "## " + in_markdown(title) + "\n\n" + batch::to_markdown(grid) + "\n";
+    latex += "% " + printable(title) + "\n" + batch::to_latex(grid) + "\n";
+  };
+  add_paragraphs(page.paragraphs());
+  for (const advice::StudyTable* table : {&page.study.strategies, &page.study.timeouts})
+    if (!table->rows.empty()) add_grid(table->title, advice::study_grid(*table, language));
+  if (page.study.empty()) {
+    add_grid(page.matrix_title, advice::matrix_grid(*advice_, language));
+  } else {
+    markdown += fmt::format("![{}](chart.svg)\n\n", advice::kOutageTitle.in(language));
+    write_file(folder + "/chart.svg", advice::study_chart(page.study, page.title, language));
+  }
+  if (!page.risks.empty()) markdown += fmt::format("## {}\n\n", advice::kStillWrong.in(language));
+  for (const advice::Page::Danger& risk : page.risks)
+    add_paragraphs({advice::as_paragraph({risk.harm, risk.remedy})});
+  add_paragraphs(page.closing);
+  write_file(folder + "/table.csv", advice::advice_csv(*advice_, prepared_, language));
+  write_file(folder + "/table.md", markdown);
+  write_file(folder + "/table.tex", latex);
+  write_file(folder + "/figure.svg", advice::matrix_picture(*advice_, prepared_, language).svg);
+  write_file(folder + "/report.html", advice::to_html(page));
+}
+
 void Comparison::write(const std::string& folder, const std::string& command, const std::string& closing,
                        const std::optional<batch::Abscissa>& x, bool with_plan) const {
   const Language language = terminal_.language;
+  if (with_plan) write_file(folder + "/plan.json", batch::to_json(prepared_.plan));
+  if (advice_ && tables_.empty() && matrix_.empty() && !x) return write_study(folder);
   batch::Page page{{}, command, closing, head_ + matrix_, answer_, x, {}, remarks()};
   if (overview_) page.overview = overview_->grid;
   std::string markdown = answer_.empty() ? "" : in_markdown(answer_) + "\n\n", latex;
@@ -333,7 +366,6 @@ void Comparison::write(const std::string& folder, const std::string& command, co
   write_file(folder + "/report.html",
              advice_ ? advice::to_html(advice::page_of(*advice_, prepared_, terminal_.program, language))
                      : batch::page(wide, prepared_, page, language));
-  if (with_plan) write_file(folder + "/plan.json", batch::to_json(prepared_.plan));
 }
 
 std::vector<std::string> Comparison::remarks() const {

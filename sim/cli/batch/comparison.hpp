@@ -32,6 +32,11 @@ class Comparison {
   /// make_tables().
   bool has_advice() const { return advice_.has_value(); }
 
+  /// Whether that advice names a setting. The stored runs of a settings file pass only if its review did.
+  bool recommends() const {
+    return advice_ && advice_->is_recommended() && advice_->study.are_files_safe != false;
+  }
+
   /// Takes the advice of a search, instead of deriving it from the store. Call it before make_tables().
   void set_advice(advice::Advice advice) { advice_ = std::move(advice); }
 
@@ -56,6 +61,8 @@ class Comparison {
              const std::optional<batch::Abscissa>& x, bool with_plan) const;
 
  private:
+  /// Writes the files of --out for a study whose user has chosen no columns.
+  void write_study(const std::string& folder) const;
   std::vector<batch::Table> tables_with(const std::vector<batch::Column>& chosen,
                                         bool with_constraints) const;
   /// Returns the lines that files have below the short table or the matrix.

@@ -46,6 +46,11 @@ std::vector<Flag> cluster_flags() {
        "",
        "NAME",
        {"there is a lease service in this zone", "hay un servicio de concesiones en esta zona"}},
+      {"--sharding",
+       "",
+       "",
+       {"the members run sharding, and clients visit its entities",
+        "los miembros usan sharding, y los clientes visitan sus entidades"}},
       {"--roles",
        "",
        "LIST",
@@ -102,20 +107,19 @@ std::vector<Flag> goal_flags() {
 }
 
 std::vector<Flag> fault_flags() {
-  return {
-      {"--splits",
-       "",
-       "LIST",
-       {"run only these faults, as in crash,zone-cut,role-NAME",
-        "prueba solo estos fallos, como en crash,zone-cut,role-NOMBRE"}},
-      {"--faults",
-       "",
-       "FILE",
-       {"your own catalogue; see review --print-faults", "su propio catálogo; véase review --print-faults"}},
-      {"--rates",
-       "",
-       "FILE",
-       {"faults a year, as in {\"crash\": 24}", "fallos al año, como en {\"crash\": 24}"}}};
+  return {{"--splits",
+           "",
+           "LIST",
+           {"run only these faults, as in crash,zone-cut,role-NAME",
+            "prueba solo estos fallos, como en crash,zone-cut,role-NOMBRE"}},
+          {"--faults",
+           "",
+           "FILE",
+           {"your own faults; see review --print-faults", "sus propios fallos; véase review --print-faults"}},
+          {"--rates",
+           "",
+           "FILE",
+           {"faults a year, as in {\"crash\": 24}", "fallos al año, como en {\"crash\": 24}"}}};
 }
 
 }  // namespace

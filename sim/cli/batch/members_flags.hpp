@@ -1,5 +1,5 @@
 #pragma once
-// The flags that describe a cluster, its goal and its faults, for `review`, `compare` and `batch`.
+// The flags that describe a cluster, its goal and its faults, for `review` and `batch`.
 
 #include <vector>
 
@@ -9,7 +9,7 @@ namespace netsplit::cli {
 
 /// --members, --nodes, and the flags that need one of them.
 std::vector<Flag> members_flags();
-/// --exhaustive and --print-faults, which only the commands that give advice have.
+/// --exhaustive and --print-faults, which only `review` has.
 std::vector<Flag> advice_flags();
 
 }  // namespace netsplit::cli

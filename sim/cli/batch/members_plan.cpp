@@ -27,6 +27,9 @@ constexpr Text kMembersHead{"{0} {0:member|members}: {1}. Oldest: {2}. Lowest ad
 constexpr Text kMembersNeeded{
     "this flag describes a cluster, so it needs --members FILE or --nodes N",
     "esta opción describe un clúster, así que necesita --members ARCHIVO o --nodes N"};
+constexpr Text kStudyNeeded{
+    "this flag needs the study of a cluster. Use review --nodes N, or name the results of review -o",
+    "esta opción necesita el estudio de un clúster. Use review --nodes N, o indique los resultados de review -o"};
 constexpr Text kMembersAndNodes{"--members already gives the number of nodes. Leave out one of the two",
                                 "--members ya da el número de nodos. Quite una de las dos opciones"};
 constexpr Text kNodesWithFiles{"--nodes makes the scenarios, so {} is not allowed here",
@@ -104,7 +107,7 @@ std::optional<MembersPlan> members_plan(const Arguments& arguments, const Termin
     if (!rules.has_membership) throw BadInput(flag, say(rules.refusal), say(kReviewsDatabase));
   }
   const auto settings = configured(arguments, terminal);
-  if (settings) request.add_discovery(*settings);
+  if (settings) request.add_facts_of(*settings);
   advice::Cluster cluster = advice::read_cluster(request);
   cluster.programs = terminal.programs;
   if (const auto name = arguments.value("--product"); name && !settings) {
@@ -132,9 +135,7 @@ void add_members(const MembersPlan& members, const Arguments& arguments, const s
 void revise_study(const Arguments& arguments, batch::Plan& plan) {
   auto study = advice::study_of(plan);
   if (!arguments.has("--rates") && !arguments.has("--lease")) return;
-  // A single scenario has no study.
-  if (!study && arguments.has("--splits")) return;
-  if (!study) throw BadInput(arguments.has("--rates") ? "--rates" : "--lease", say(kMembersNeeded));
+  if (!study) throw BadInput(arguments.has("--rates") ? "--rates" : "--lease", say(kStudyNeeded));
   if (const auto rates = arguments.value("--rates")) advice::apply_rates(*rates, *study);
   if (study->is_lease_in_zone && arguments.has("--lease") && !arguments.has("--lease-zone"))
     throw BadInput("--lease", say(kLeaseWasInZone));

@@ -1,5 +1,5 @@
 #pragma once
-// Turns the flags that describe a cluster into a plan for `batch` and `compare`.
+// Turns the flags that describe a cluster into a plan for `review` and `batch`.
 
 #include <optional>
 #include <string>

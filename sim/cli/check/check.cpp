@@ -14,8 +14,10 @@
 #include "sim/base/encoding.hpp"
 #include "sim/base/say.hpp"
 #include "sim/base/text.hpp"
+#include "sim/cli/batch/batch_flags.hpp"
 #include "sim/cli/check/check_result.hpp"
 #include "sim/cli/check/junit.hpp"
+#include "sim/cli/check/run_verdict.hpp"
 #include "sim/cli/describe/question_words.hpp"
 #include "sim/cli/scenario_files.hpp"
 #include "sim/cli/shell/command.hpp"
@@ -23,16 +25,12 @@
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/cli/shell/sentences.hpp"
-#include "sim/report/expectation_notes.hpp"
-#include "sim/report/idle_fault.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/warnings/run_warnings.hpp"
 #include "sim/run/model/model_check.hpp"
 #include "sim/run/process/workers.hpp"
 #include "sim/scenario/shipped.hpp"
 #include "sim/trace/output_file.hpp"
-#include "sim/words/fault_text.hpp"
-#include "sim/words/sentences.hpp"
 
 namespace netsplit::cli {
 namespace {
@@ -45,11 +43,14 @@ constexpr Text kCheckSetInVariant{"with your --set in place of this variant's {}
 constexpr Text kCheckSetBreaks{
     "your --set replaced this variant's {1}. Expectation {0} should hold in this variant, but failed: ",
     "--set ha sustituido el {1} de esta variante, y no se cumplió la expectativa {0}: "};
+constexpr Text kCheckSeeds{"in {0} of {1} {1:seed|seeds}. With seed {2}:\n",
+                           "en {0} de {1} {1:semilla|semillas}. Con la semilla {2}:\n"};
+constexpr Text kCheckOneOrMany{"give either --seed or --seeds", "indique --seed o bien --seeds"};
 constexpr Text kCheckBroken{"crashed", "abortó"};
-constexpr Text kCheckOutOfEvents{"stopped after {} {0:event|events}", "detenido tras {} {0:evento|eventos}"};
-constexpr Text kCheckIdleFault{"«{}» had no effect", "«{}» no tuvo efecto"};
 constexpr Text kCheckAnswersStatic{"--static runs nothing, but only a run has answers",
                                    "--static no ejecuta nada, y solo una ejecución tiene respuestas"};
+constexpr Text kCheckAnswersSeed{"answers belong to one seed. Use --seed N",
+                                 "las respuestas son de una sola semilla. Use --seed N"};
 constexpr Text kCheckProgress{"{0} of {1} scenarios", "{0} de {1} escenarios"};
 constexpr Text kCheckAllPassed{
     "{0} {0:run|runs} of {1} {1:scenario|scenarios}: {0:as expected|all as expected}\n",
@@ -68,11 +69,6 @@ constexpr Text kCheckInterrupted{
 // What JUnit files have, which other programs read.
 constexpr Text kCheckNotRead{"does not read: {} {0:error|errors}", "no se puede leer: {} {0:error|errores}"};
 constexpr Text kCheckBrokeOff{"broke off", "abortó"};
-constexpr Text kCheckUntouched{"«{}» touched nothing", "«{}» no tocó nada"};
-constexpr Text kCheckNoneExpected{"ran, nothing was expected", "ejecutado, sin expectativas"};
-constexpr Text kCheckStated{"{0} of {1} as stated · {2} of {3} {3:point|points}",
-                            "{0} de {1} según lo previsto · {2} de {3} {3:punto|puntos}"};
-constexpr Text kCheckNot{" · not {}", " · no {}"};
 
 Checked failed(int code, const std::string& words, const std::string& reason) {
   return {false, code, words, reason};
@@ -90,6 +86,7 @@ class Checker {
       : terminal_(terminal),
         limits_(limits_of(arguments)),
         overrides_(overrides_of(arguments)),
+        seeds_(seeds_of(arguments)),
         is_static_(arguments.has("--static")),
         strict_(arguments.has("--strict")),
         shows_answers_(arguments.has("--answers")) {}
@@ -98,7 +95,15 @@ class Checker {
   void check_file(const std::string& path, const std::string& name, std::size_t width, bool several) {
     path_ = path;
     rows_.clear();
-    check_variants();
+    said_.clear();
+    for (std::uint64_t s = 0; s < (seeds_ ? seeds_->count() : 1) && signal_ == 0; ++s) {
+      if (seeds_) overrides_.seed = seeds_->first + s;
+      check_variants(s == 0);
+      // Another seed does not make a file readable.
+      if (is_static_ ||
+          std::ranges::contains(rows_, exit_code::bad_input, [](const Row& row) { return row.checked.code; }))
+        break;
+    }
     ++files_;
     // A scenario that fails while its variants pass needs an explanation.
     std::map<std::string, std::vector<std::string>> passed;
@@ -138,16 +143,17 @@ class Checker {
     Checked checked;
     /// From expected_difference().
     std::string difference{};
+    /// With --seeds, a row stands for all seeds of its variant. It has the first one that failed.
+    std::uint64_t seed = 0, failed_seeds = 0;
   };
 
-  void check_variants() {
+  void check_variants(bool is_first_seed) {
     const ScenarioFile file = scenario_file(path_);
     Problems problems;
     const auto base = file.blueprint(registry_, overrides_, limits_, problems);
-    if (!problems.empty()) complain(terminal_, problems);
+    if (!problems.empty() && (is_first_seed || !base)) complain(terminal_, problems);
     if (!base) return add(overrides_.variant, unreadable(problems));
-    std::set<std::string> said;
-    add(overrides_.variant, judge(base, problems.count() + give_advice(*base, said)));
+    add(overrides_.variant, judge(base, problems.count() + give_advice(*base)));
     if (!overrides_.variant.empty()) return;
     for (const VariantSpec& variant : base->scenario.variants) {
       if (signal_ != 0) return;
@@ -157,9 +163,9 @@ class Checker {
       const ScenarioFile only = file.with_only(variant.name);
       const auto blueprint = only.blueprint(registry_, overrides, limits_, of_variant);
       if (!blueprint) complain(terminal_, of_variant);
-      add(variant.name, blueprint ? judge(blueprint, of_variant.count() + give_advice(*blueprint, said))
+      add(variant.name, blueprint ? judge(blueprint, of_variant.count() + give_advice(*blueprint))
                                   : unreadable(of_variant));
-      if (blueprint && signal_ == 0)
+      if (blueprint && signal_ == 0 && is_first_seed)
         rows_.back().difference =
             expected_difference(base->scenario, blueprint->scenario, terminal_.language);
     }
@@ -170,13 +176,13 @@ class Checker {
                   format(terminal_.language, kCheckBad, problems.errors()));
   }
 
-  /// Prints advice, but not again for a variant what was `said` of the file already. Returns the number of
+  /// Prints advice, but not again for a variant what was said of the file already. Returns the number of
   /// warnings.
-  std::size_t give_advice(const Blueprint& blueprint, std::set<std::string>& said) const {
+  std::size_t give_advice(const Blueprint& blueprint) {
     const Problems all = advice_for(blueprint);
     Problems fresh;
     for (const Problem& problem : all.sorted())
-      if (said.insert(problem.to_text(terminal_.language)).second) fresh.add(problem);
+      if (said_.insert(problem.to_text(terminal_.language)).second) fresh.add(problem);
     if (!fresh.empty()) complain(terminal_, fresh);
     return all.count();
   }
@@ -206,7 +212,7 @@ class Checker {
     try {
       Simulation simulation(with_answers(blueprint));
       run_to_end(simulation, terminal_);
-      return verdict(simulation, *blueprint);
+      return verdict_of_run(simulation, *blueprint, {strict_, shows_answers_}, terminal_.language);
     } catch (const RunFailed& error) {
       return broken_off(*blueprint, error.failure());
     } catch (...) {
@@ -223,72 +229,12 @@ class Checker {
                   std::string(kCheckBroken.in(terminal_.language)));
   }
 
-  /// The judge of the run has the claims of questions too, after the expectations of `blueprint`.
-  Checked verdict(const Simulation& simulation, const Blueprint& blueprint) const {
-    const Language language = terminal_.language;
-    if (simulation.state() == Simulation::State::out_of_events) {
-      const std::string why = format(language, kCheckOutOfEvents,
-                                     count_text(static_cast<std::int64_t>(simulation.counters().events)));
-      return failed(exit_code::not_as_stated, why, why);
-    }
-    Checked checked;
-    std::int64_t points = 0, of = 0;
-    std::vector<std::size_t> wrong;
-    const auto judgements =
-        std::span(simulation.judge().judgements()).first(blueprint.scenario.expectations.size());
-    for (std::size_t e = 0; e < judgements.size(); ++e) {
-      points += judgements[e].points;
-      of += judgements[e].of;
-      if (!judgements[e].as_stated) wrong.push_back(e + 1);
-    }
-    checked.words = judgements.empty() ? std::string(kCheckNoneExpected.in(language))
-                                       : format(language, kCheckStated, judgements.size() - wrong.size(),
-                                                judgements.size(), points, of);
-    if (!wrong.empty()) {
-      const std::string numbers = fmt::format("{}", fmt::join(wrong, ", "));
-      checked.words += format(language, kCheckNot, numbers);
-      checked.expectation = wrong.front();
-      checked.is_violated = wrong.size() == 1 && judgements[wrong.front() - 1].verdict == Verdict::failed;
-      const std::vector<RunReport::Expected> stated = stated_expectations(blueprint);
-      checked.sentence = quoted_sentence(stated[wrong.front() - 1], language);
-      checked.reason = wrong_lines(wrong, judgements, stated, language);
-    }
-    const auto add = [&](const std::string& words, const std::string& trouble) {
-      checked.words += " · " + words;
-      checked.reason += (checked.reason.empty() ? "" : "\n") + trouble;
-      checked.is_violated = false;
-    };
-    const std::vector<Answer> answers = answers_of(simulation, blueprint);
-    const std::string troubles = unanswered(answers, blueprint.scenario, language);
-    if (!troubles.empty()) {
-      const std::string first = troubles.substr(std::string_view(" · ").size());
-      add(first, first);
-    }
-    for (const Receipt& receipt : simulation.receipts())
-      if (strict_ && !receipt.touched() && !is_ruled_out(receipt.fault, blueprint)) {
-        const std::string title = printable(fault_title(receipt.fault, blueprint).in(language));
-        const UserText reason = idle_reason(receipt.fault, simulation);
-        add(with_because(say(kCheckUntouched, title), reason).in(language),
-            with_because(say(kCheckIdleFault, title), reason).in(language));
-      }
-    for (const UserText& warning : run_warnings(simulation)) {
-      const std::string text = printable(warning.in(language));
-      if (strict_) add(text, text);
-      else checked.notes += format(language, netsplit::sentence::run_warning, text) + "\n";
-    }
-    for (std::size_t e = 0; e < judgements.size(); ++e)
-      for (const UserText& note : claim_notes(simulation, e))
-        checked.notes += format(language, netsplit::sentence::note, note) + "\n";
-    checked.passed = checked.reason.empty();
-    checked.code = checked.passed ? exit_code::as_stated : exit_code::not_as_stated;
-    if (shows_answers_) checked.answers = table(answer_rows(answers, blueprint.scenario, language), 4);
-    return checked;
-  }
-
   void add(const std::string& variant, Checked checked) {
     if (signal_ != 0) return;
     ++runs_;
-    for (std::string_view notes = checked.notes; !notes.empty();)
+    const auto row = std::ranges::find(rows_, variant, &Row::variant);
+    // The notes of later seeds would mostly repeat those of the first.
+    for (std::string_view notes = checked.notes; !notes.empty() && row == rows_.end();)
       complain(terminal_,
                fmt::format("{}: {}",
                            printable(variant.empty() ? path_ : path_ + " --variant " + shell_word(variant)),
@@ -296,8 +242,13 @@ class Checker {
     if (!checked.passed) ++failed_;
     code_ = worse(code_, checked.code);
     if (why_.empty() && checked.expectation != 0) why_ = why_line(variant, checked.expectation);
-    junit_.add(path_, variant.empty() ? "base" : variant, checked.passed, checked.words);
-    rows_.push_back({variant, std::move(checked)});
+    const std::uint64_t seed = overrides_.seed.value_or(0);
+    const std::string name = variant.empty() ? "base" : variant;
+    junit_.add(path_, seeds_ ? fmt::format("{} seed {}", name, seed) : name, checked.passed, checked.words);
+    Row& own = row == rows_.end() ? rows_.emplace_back(variant, checked) : *row;
+    if (checked.passed || own.failed_seeds++ > 0) return;
+    own.checked = std::move(checked);
+    own.seed = seed;
   }
 
   /// The command that explains an expectation of this run.
@@ -329,6 +280,8 @@ class Checker {
       reason = checked.is_violated
                    ? format(language, kCheckSetBreaks, checked.expectation, printable(own)) + checked.sentence
                    : format(language, kCheckSetInVariant, printable(own)) + reason;
+    if (seeds_ && !checked.passed && checked.code != exit_code::bad_input)
+      reason.insert(0, format(language, kCheckSeeds, row.failed_seeds, seeds_->count(), row.seed));
     const std::string next = "\n" + std::string(begin, ' ');
     std::vector<std::string> lines;
     std::istringstream troubles(reason);
@@ -343,6 +296,9 @@ class Checker {
   Registry registry_ = registry_with(terminal_.programs);
   RunLimits limits_;
   Overrides overrides_;
+  std::optional<batch::SeedRange> seeds_;
+  /// The advice that this file has had.
+  std::set<std::string> said_;
   bool is_static_, strict_, shows_answers_;
   std::string path_;
   std::vector<Row> rows_;
@@ -356,6 +312,9 @@ class Checker {
 int check(const Arguments& arguments, const Terminal& terminal) {
   if (arguments.has("--answers") && arguments.has("--static"))
     throw BadInput("--answers", say(kCheckAnswersStatic));
+  if (arguments.has("--seeds") && arguments.has("--seed")) throw BadInput("--seeds", say(kCheckOneOrMany));
+  if (arguments.has("--seeds") && arguments.has("--answers"))
+    throw BadInput("--answers", say(kCheckAnswersSeed));
   const auto junit = arguments.value("--junit");
   if (junit) check_output_path(arguments, "--junit", *junit, FileKind::junit);
   const std::vector<std::string> files = scenario_files(arguments.words());
@@ -397,6 +356,11 @@ Command check_command() {
                     "",
                     {"read the files and check every condition, but run nothing",
                      "lee los archivos y comprueba cada condición, sin ejecutar nada"}},
+                   {"--seeds",
+                    "",
+                    "A..B",
+                    {"run each scenario and variant with all these seeds",
+                     "ejecuta cada escenario y variante con todas estas semillas"}},
                    {"--junit",
                     "",
                     "FILE",

@@ -10,6 +10,7 @@
 #include "sim/cli/batch/members_plan.hpp"
 #include "sim/cli/batch/out_folder.hpp"
 #include "sim/cli/cluster/config_flags.hpp"
+#include "sim/cli/shell/output_paths.hpp"
 #include "sim/cli/shell/progress_bar.hpp"
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/clusters/advice/page/verdict.hpp"
@@ -43,8 +44,11 @@ constexpr Text kReviewUseDefine{"to override a key of the file, use -D KEY=VALUE
                                 "para sustituir una clave del archivo, use -D CLAVE=VALOR"};
 
 constexpr std::string_view kOnlyWithFile[] = {"--define", "--env", "--strict", "--harmless", "--primary"};
-constexpr std::string_view kOnlyWithoutFile[] = {"--system",     "--splits", "--rates", "--print-faults",
-                                                 "--strategies", "--over",   "--seeds", "--set"};
+constexpr std::string_view kOnlyWithoutFile[] = {"--system",       "--splits",     "--rates",
+                                                 "--print-faults", "--strategies", "--over",
+                                                 "--set",          "--config",     "--max-events"};
+/// With a settings file, these only shape the results file.
+constexpr std::string_view kOnlyWithOutput[] = {"--seeds", "--renew"};
 
 /// The first review, with the others inside it.
 Json reviews_json(const std::vector<review::Review>& all, const Terminal& terminal) {
@@ -89,6 +93,42 @@ int print_reviews(const inquiry::Inquiry& asked, const Arguments& arguments, con
   return std::ranges::all_of(asked.reviews(), passes) ? exit_code::as_stated : exit_code::not_as_stated;
 }
 
+/// Runs the whole catalogue with the user's settings, for a later `compare BEFORE AFTER`.
+int store_runs(const review::Review& one, const Registry& registry, const Arguments& arguments,
+               const Terminal& terminal) {
+  constexpr batch::SeedRange kStoredSeeds{1, 5};
+  batch::Plan plan = one.examination->prepared.plan;
+  advice::Study study = advice::study_of(plan).value();
+  study.are_files_safe = one.is_safe();
+  plan.study = to_json(study);
+  plan.seeds = seeds_of(arguments).value_or(kStoredSeeds);
+  Problems problems;
+  const auto prepared = batch::prepare(std::move(plan), registry, problems);
+  if (!prepared) throw BadInput(std::move(problems));
+  const std::string path = arguments.value("--output").value();
+  const auto store = open_store(path, *prepared, arguments, terminal);
+  return code_of(run_with_progress(*prepared, registry, *store, arguments, terminal, path), *store);
+}
+
+/// Throws BadInput.
+void check_output(const inquiry::Input& input, const Arguments& arguments) {
+  constexpr Text kNeedsOutput{"with a settings file, this flag needs -o RESULTS",
+                              "con un archivo de ajustes, esta opción necesita -o RESULTADOS"},
+      kSeveralReviews{
+          "these files describe several primaries or hosts, but a results file holds one",
+          "estos archivos describen varios primarios o máquinas, pero un archivo de resultados solo admite uno"},
+      kSeveralReviewsHint{"add --primary NAME, or name the files of one host",
+                          "añada --primary NOMBRE, o indique los archivos de una sola máquina"};
+  const auto output = arguments.value("--output");
+  for (const std::string_view flag : kOnlyWithOutput)
+    if (!output && arguments.has(flag)) throw BadInput(std::string(flag), say(kNeedsOutput));
+  if (!output) return;
+  if (!input.settings.value().others.empty())
+    throw BadInput("--output", say(kSeveralReviews), say(kSeveralReviewsHint));
+  check_output_path(arguments, "--output", *output, FileKind::results);
+  seeds_of(arguments);
+}
+
 int review_settings(const Arguments& arguments, const Terminal& terminal) {
   for (const std::string_view flag : kOnlyWithoutFile)
     if (arguments.has(flag))
@@ -101,6 +141,7 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
   if (lacks_size(input, request) || (arguments.has("--nodes") && arguments.has("--members")))
     throw BadInput("review", say(kReviewNeedsSize), say(kReviewNeedsSizeHint));
   if (const auto out = arguments.value("--out")) check_report_folder(arguments, *out);
+  check_output(input, arguments);
   const Registry registry = registry_with(terminal.programs);
   ProgressBar bar(terminal, arguments.has("--quiet"));
   // Null unless a first result is still to be shown.
@@ -118,25 +159,29 @@ int review_settings(const Arguments& arguments, const Terminal& terminal) {
   if (asked.has_early_verdict()) search = asked.search();
   asked.finish();
   bar.clear();
-  return print_reviews(asked, arguments, terminal);
+  const int verdict = print_reviews(asked, arguments, terminal);
+  const int stored = arguments.has("--output")
+                         ? store_runs(asked.reviews().front(), registry, arguments, terminal)
+                         : exit_code::as_stated;
+  return stored == exit_code::as_stated ? verdict : stored;
 }
 
-/// Gives the answer of `compare` with the same flags.
 int choose_settings(const Arguments& arguments, const Terminal& terminal) {
   const auto refuse = [](std::string_view flag) {
     throw BadInput(std::string(flag), say(kReviewFlagNeedsFile), say(kReviewFlagNeedsFileHint));
   };
   for (const std::string_view flag : kOnlyWithFile)
-    if (arguments.has(flag)) refuse(flag);
-  if (arguments.has("--product") && !arguments.has("--system")) refuse("--product");
-  if (!describes_members(arguments) && !arguments.has("--print-faults"))
+    if (arguments.has(flag) && !(flag == "--env" && arguments.has("--config"))) refuse(flag);
+  if (arguments.has("--product") && !arguments.has("--system") && !arguments.has("--config"))
+    refuse("--product");
+  if (arguments.words().empty() && !describes_members(arguments) && !arguments.has("--print-faults"))
     throw BadInput("review", say(kReviewNeedsInput), say(kReviewNeedsInputHint));
   return recommend_settings(arguments, terminal);
 }
 
 int review_or_choose(const Arguments& arguments, const Terminal& terminal) {
-  return arguments.words().empty() ? choose_settings(arguments, terminal)
-                                   : review_settings(arguments, terminal);
+  return arguments.words().empty() || results_word(arguments) ? choose_settings(arguments, terminal)
+                                                              : review_settings(arguments, terminal);
 }
 
 std::vector<Flag> review_flags() {
@@ -164,8 +209,9 @@ std::vector<Flag> review_flags() {
                     "el primario que se revisa, si Sentinel vigila varios. Por defecto, todos"},
                    false,
                    FlagGroup::settings});
-  constexpr std::string_view kAsInCompare[] = {"--product", "--env", "--strategies", "--over",
-                                               "--seeds",   "--set", "--jobs",       "--quiet"};
+  constexpr std::string_view kAsInCompare[] = {"--product", "--env",    "--strategies", "--over",   "--seeds",
+                                               "--set",     "--jobs",   "--quiet",      "--output", "--force",
+                                               "--renew",   "--config", "--max-events"};
   for (const Flag& flag : plan_flags())
     if (std::ranges::contains(kAsInCompare, flag.name)) flags.push_back(flag);
   const std::vector<Flag> own = {
@@ -179,7 +225,11 @@ std::vector<Flag> review_flags() {
        "",
        {"with FILE: also exit with 1 for a warning or an advised change",
         "con FILE: sale con 1 también por un aviso o un cambio aconsejado"}},
-      {"--out", "", "DIR", {"write report.html into this folder", "escribe report.html en esta carpeta"}},
+      {"--out",
+       "",
+       "DIR",
+       {"write report.html into this folder. Without FILE, also the tables and the chart",
+        "escribe report.html en esta carpeta. Sin FILE, también las tablas y el gráfico"}},
       {"--json", "", "", {"print the answer as JSON", "imprime la respuesta como JSON"}}};
   flags.append_range(own);
   for (Flag& flag : flags)
@@ -194,16 +244,17 @@ Command review_command() {
   command.word = "review";
   command.about = {"Check the settings of Akka, Pekko, Erlang or a database, or choose them.",
                    "Revisa los ajustes de Akka, Pekko, Erlang o una base de datos, o los elige."};
-  command.usage = "[FILE…] --nodes N [flags]";
+  command.usage = "[FILE…] --nodes N | RESULTS [flags]";
   command.more = {
-      "netsplit runs a catalogue of faults on a model of your cluster. With FILE, it prints a verdict, the lines to change with their steps, and what gets better and worse (docs/guides/clusters.md). Without FILE, it recommends settings (docs/guides/clusters.md). FILE is an application.conf, App.config, vm.args, sys.config, patroni.yml, the output of patronictl show-config, repmgr.conf, sentinel.conf or redis.conf, a file with -D flags, or YAML that contains these. Earlier files override later ones, unless the program has an order of its own.",
-      "netsplit prueba un catálogo de fallos en un modelo de su clúster. Con FILE, imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué empeora (docs/guides/clusters.md). Sin FILE, recomienda unos ajustes (docs/guides/clusters.md). FILE es un application.conf, App.config, vm.args, sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf, sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes, salvo que el programa tenga su propio orden."};
+      "netsplit runs a catalogue of faults on a model of your cluster. With FILE, it prints a verdict, the lines to change with their steps, and what gets better and worse (docs/guides/clusters.md). Without FILE, it compares the strategies and recommends one. RESULTS is a file of -o. FILE is an application.conf, App.config, vm.args, sys.config, patroni.yml, the output of patronictl show-config, repmgr.conf, sentinel.conf or redis.conf, a file with -D flags, or YAML that contains these. Earlier files override later ones, unless the program has an order of its own.",
+      "netsplit prueba un catálogo de fallos en un modelo de su clúster. Con FILE, imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué empeora (docs/guides/clusters.md). Sin FILE, compara las estrategias y recomienda una. RESULTS es un archivo de -o. FILE es un application.conf, App.config, vm.args, sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf, sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los siguientes, salvo que el programa tenga su propio orden."};
   command.exit = {
       "0 safe, 1 not safe or no verdict, 2 wrong input or not modelled. Without a file: 0 if it recommends a setting, otherwise 1",
       "0 seguro, 1 inseguro o sin veredicto, 2 entrada incorrecta o sin modelar. Sin archivo: 0 si recomienda un ajuste, y si no, 1"};
   command.flags = review_flags();
-  command.common_flags = {"--nodes",         "--members",  "--system",  "--zones",  "--lease", "--failover",
-                          "--longest-pause", "--may-lose", "--details", "--strict", "--out",   "--json"};
+  command.common_flags = {"--nodes",    "--members",       "--system",   "--zones",   "--lease",
+                          "--failover", "--longest-pause", "--may-lose", "--details", "--strict",
+                          "--out",      "--output",        "--json"};
   command.examples = {
       {"review docs/examples/night/application.conf --nodes 3",
        {"check the file of an invented cluster", "revisa el archivo de un clúster inventado"}},

@@ -2,6 +2,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include <fmt/ranges.h>
 #include <algorithm>
 #include <deque>
 #include <iterator>
@@ -61,6 +62,14 @@ UserText missing_word(const Command& command, std::size_t given) {
   std::vector<std::string_view> known = {"--help"};
   for (const Flag& flag : all_flags(command)) known.push_back(flag.name);
   const auto near = nearest(name, std::span<const std::string_view>(known));
+  constexpr Text kFlagOfOthers{"it is a flag of: {}", "es una opción de: {}"};
+  constexpr std::size_t kMostOwners = 3;
+  std::vector<std::string_view> owners;
+  for (const Command& other : commands())
+    if (std::ranges::contains(other.flags, name, &Flag::name)) owners.push_back(other.word);
+  if (!near && !owners.empty() && owners.size() <= kMostOwners)
+    throw BadInput("", say(kFlagUnknown, shown(name), command.word),
+                   say(kFlagOfOthers, fmt::to_string(fmt::join(owners, ", "))));
   throw BadInput("", say(kFlagUnknown, shown(name), command.word),
                  near ? say(sentence::did_you_mean, *near)
                       : say(kFlagSeeHelp, program_as_called(), command.word,

@@ -44,6 +44,7 @@ constexpr Text kNoSuchFault{"there is no fault {}", "no existe el fallo {}"};
 
 constexpr KeyInfo kCatalogueKeys[] = {{"about", {}, {}},
                                       {"format", {}, {}},
+                                      {"extends", {}, {}},
                                       {"full-restart", {}, {}},
                                       {"repair", {}, {}},
                                       {"faults",
@@ -189,6 +190,16 @@ CatalogueEntry read_entry(Reading& reading, const Spot& spot, const Subject& sub
   return entry;
 }
 
+/// An own fault takes the place of a shipped one with its name. The others follow.
+std::vector<CatalogueEntry> merged(std::vector<CatalogueEntry> shipped, std::vector<CatalogueEntry> own) {
+  for (CatalogueEntry& entry : own) {
+    const auto same = std::ranges::find_if(
+        shipped, [&](const CatalogueEntry& other) { return other.fault.name == entry.fault.name; });
+    (same == shipped.end() ? shipped.emplace_back() : *same) = std::move(entry);
+  }
+  return shipped;
+}
+
 /// Returns false if the key is not that of a repair time.
 bool read_repair_time(Reading& reading, const Spot& spot, RepairTimes& times) {
   if (spot.key() != "full-restart" && spot.key() != "repair") return false;
@@ -220,8 +231,13 @@ Catalogue read_catalogue(const std::string& path, std::string_view system) {
         catalogue.entries.push_back(read_entry(reading, Spot(*faults, member), subject_of(system)));
     if (catalogue.entries.empty()) reading.wrong_kind(*faults, kFaultsWanted);
   }
+  const auto extends = file.find("extends");
+  const bool is_extension = extends && reading.read_flag(*extends).value_or(false);
   if (problems.has_errors()) throw BadInput(std::move(problems));
   for (CatalogueEntry& entry : catalogue.entries) entry.fault.is_clause = path.empty();
+  if (is_extension)
+    catalogue.entries = merged(read_catalogue("", system).entries, std::move(catalogue.entries));
+  catalogue.has_shipped = path.empty() || is_extension;
   return catalogue;
 }
 

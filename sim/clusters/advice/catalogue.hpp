@@ -41,6 +41,8 @@ struct CatalogueEntry {
 struct Catalogue {
   RepairTimes times;
   std::vector<CatalogueEntry> entries;
+  /// It is the shipped catalogue, or extends that.
+  bool has_shipped = false;
 };
 
 /// The texts of the three files faults.json. The build compiles them in.

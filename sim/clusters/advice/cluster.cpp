@@ -273,6 +273,7 @@ Cluster read_cluster(const ClusterRequest& request) {
     cluster.assumed.push_back(request.names.sentence(say(kUsualSurge, cluster.surge), Field::surge));
   if (request.lease_zone) cluster.lease_zone = zone_called(*request.lease_zone, cluster.zones);
   cluster.goal = request.goal;
+  cluster.has_sharding = request.has_sharding;
   if (cluster.goal.contains(Demand::pause)) cluster.longest_pause = cluster.goal[Demand::pause];
   read_expendable(request.expendable, cluster);
   return cluster;

@@ -51,6 +51,7 @@ struct Cluster {
   /// The hosts of the scenarios that are one machine. Each server has a host of its own, because a failover
   /// manager finds its server by that. The machines with servers are first.
   std::vector<NodeSet> machines{};
+  bool has_sharding = false;
 
   std::size_t size() const { return model.members.size(); }
 };

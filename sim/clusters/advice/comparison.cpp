@@ -6,14 +6,15 @@
 #include "sim/base/invariant.hpp"
 #include "sim/clusters/advice/risks.hpp"
 #include "sim/clusters/advice/subject.hpp"
+#include "sim/report/measures/worsening.hpp"
 
 namespace netsplit::advice {
 namespace {
 
 /// An outcome is rare if at most one of so many runs is as bad.
 constexpr std::size_t kRareOneIn = 10;
-/// Smaller differences can come from the seeds. The times are in seconds.
-constexpr double kLeastLonger = 3, kLeastLongerShare = 0.1;
+/// Smaller differences can come from the seeds. Unit: seconds.
+constexpr double kLeastLonger = 3;
 /// A harm is more frequent if its share of so many runs differs by so many points. A doubtful loss counts,
 /// and a doubtful gain does not. A row that shows a gain names even a small loss.
 constexpr std::size_t kRunsForShares = 20, kPointsOfLoss = 15, kPointsOfGain = 30, kPointsBesideGain = 5;
@@ -51,6 +52,7 @@ Outcome worst_of(const std::vector<Outcome>& runs) {
   worst.outage = 0;
   for (const Outcome& run : runs) {
     worst.lost = std::max(worst.lost, run.lost);
+    if (run.ending == worst.ending) worst.split = std::max(worst.split, run.split);
     worst.failover = std::max(worst.failover, run.failover);
     worst.loses_all = worst.loses_all || run.loses_all;
     worst.has_two_writers = worst.has_two_writers || run.has_two_writers;
@@ -125,9 +127,7 @@ std::optional<Result> result_of(const Assessment& row, const Case& one, const St
   return runs.empty() ? std::nullopt : std::optional(summed_up(runs));
 }
 
-bool is_clearly_longer(double one, double other) {
-  return one > other + std::max(kLeastLonger, kLeastLongerShare * other);
-}
+bool is_clearly_longer(double one, double other) { return is_clearly_more(one, other, kLeastLonger); }
 
 double waiting_time(const Outcome& outcome) {
   return outcome.outage > 0 || outcome.awaits_repair ? outcome.outage : outcome.failover.value_or(0);
@@ -166,7 +166,7 @@ Trend Comparison::trend() const {
 std::vector<Comparison> compare(const Assessment& from, const Assessment& to, const Study& study) {
   std::vector<Comparison> all;
   for (const FaultIndex f : study.faults.ids()) {
-    if (study.faults[f].is_aside || !concerns(study.faults[f], to, study)) continue;
+    if (!has_price(study.faults[f]) || !concerns(study.faults[f], to, study)) continue;
     std::vector<Comparison> places;
     for (const Case& one : places_of(f, study))
       if (const auto comparison = compare(from, to, one, study)) places.push_back(*comparison);

@@ -66,8 +66,12 @@ struct Comparison {
 /// Nothing unless both rows have run the case. `now` has only the seeds that `to` has run too.
 std::optional<Comparison> compare(const Assessment& from, const Assessment& to, const Case& one,
                                   const Study& study);
-/// Compares each case that counts, concerns `to`, and has runs in both rows. The order is the catalogue's. A
-/// database has a case for each place. Other systems have those only if the whole fault would hide a loss.
+/// Whether a change has this fault in its price. That includes the faults that do not count in the verdict,
+/// unless they need another discovery than the cluster's.
+inline bool has_price(const Fault& fault) { return !fault.is_aside || fault.kind != FaultKind::restart; }
+/// Compares each case that has a price, concerns `to`, and has runs in both rows. The order is the
+/// catalogue's. A database has a case for each place. Other systems have those only if the whole fault would
+/// hide a loss.
 std::vector<Comparison> compare(const Assessment& from, const Assessment& to, const Study& study);
 /// Returns the cases that get worse, the worst first.
 std::vector<Comparison> worse_cases(const Assessment& from, const Assessment& to, const Study& study);

@@ -73,7 +73,8 @@ std::vector<CatalogueEntry> goal_faults(const Cluster& cluster) {
 void fit_shipped_faults(const Cluster& cluster, Catalogue& catalogue) {
   for (CatalogueEntry& entry : catalogue.entries)
     if (const Json* const shortest = entry.steps.front().at("/for/0");
-        entry.fault.kind == FaultKind::pause && cluster.goal.contains(Demand::pause) && shortest != nullptr &&
+        entry.fault.is_clause && entry.fault.kind == FaultKind::pause &&
+        cluster.goal.contains(Demand::pause) && shortest != nullptr &&
         batch::time_of_label(shortest->text()) >= cluster.longest_pause)
       entry.fault.per_year = 0;
   if (cluster.expendable.empty())

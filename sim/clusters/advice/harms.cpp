@@ -73,9 +73,15 @@ std::pair<std::string, std::string> Wording::risk_parts(RowIndex row, FaultIndex
   const Study& study = advice_.study;
   const Assessment& own = advice_.rows[row];
   Cell cell = own.cells[fault];
-  if (study.faults[fault].kind == FaultKind::pause && cell.has_split_brain() && own.pause_doubling)
+  if (study.faults[fault].kind == FaultKind::pause && cell.has_split_brain() && own.pause_doubling) {
+    // The limit stands for all pauses.
+    for (const FaultIndex f : study.faults.ids())
+      if (const auto& worst = own.cells[f].worst;
+          study.faults[f].kind == FaultKind::pause && worst && worst->ending == cell.ending())
+        cell.worst->split = std::max(cell.worst->split, worst->split);
     return {format(language_, kIfPauseOver, safe_limit(own)),
             subject_of(study.system).consequence(*cell.worst, false, study).in(language_)};
+  }
   const Case one = worst_case(own, fault, study);
   cell.runs = result_of(own, one, study).value().runs;
   return {condition(one), consequence(cell)};

@@ -14,8 +14,9 @@
 namespace netsplit::advice {
 namespace {
 
-constexpr Text kCaption{"{}. Each cell shows the worst run. A count says how many runs ended that way.",
-                        "{}. Cada celda muestra la peor ejecución. Un recuento indica cuántas acabaron así."};
+constexpr Text kCaption{
+    "{}. All columns had the same runs. A cell shows the worst ending, and how often it happens.",
+    "{}. Todas las columnas tuvieron las mismas ejecuciones. Cada celda muestra el peor final y su frecuencia."};
 constexpr Text kRecommendedTag{"recommended", "recomendada"};
 constexpr Text kHistoricalTag{"historical", "histórica"};
 constexpr Text kPerYear{"per year", "al año"};
@@ -48,8 +49,7 @@ constexpr std::string_view kAccent = "#0b6fb3";
 
 // Lengths in pixels. A letter's width is a share of its size, with room for wide fonts.
 constexpr double kEdge = 28, kKindWidth = 84, kRateWidth = 64, kLeastCellWidth = 144, kCellHeight = 23,
-                 kRowPitch = 26, kColumnGap = 10, kSectionGap = 12, kLetter = 0.56,
-                 kCellLetter = 12 * kLetter;
+                 kRowPitch = 26, kCellGap = 10, kSectionGap = 12, kLetter = 0.56, kCellLetter = 12 * kLetter;
 constexpr std::size_t kLongestTitle = 58;
 
 class MatrixDrawing {
@@ -68,8 +68,9 @@ class MatrixDrawing {
             static_cast<double>(std::min(longest, kLongestTitle)) * kPlainPen.size * kLetter + kRateWidth;
     for (const RowIndex row : columns_)
       for (const Cell& cell : advice.rows[row].cells)
-        cell_width_ = std::max(
-            cell_width_, std::ceil(static_cast<double>(display_width(words_.cell(cell))) * kCellLetter));
+        cell_width_ =
+            std::max(cell_width_,
+                     std::ceil(static_cast<double>(display_width(words_.cell(cell.equal))) * kCellLetter));
     width_ = std::max(x_of(columns_.size() - 1) + cell_width_ + kEdge, 760.0);
   }
 
@@ -96,7 +97,7 @@ class MatrixDrawing {
 
  private:
   double x_of(std::size_t column) const {
-    return left_ + static_cast<double>(column) * (cell_width_ + kColumnGap) +
+    return left_ + static_cast<double>(column) * (cell_width_ + kCellGap) +
            (column >= strategies_ ? kSectionGap : 0);
   }
   std::size_t cell_letters() const { return static_cast<std::size_t>(cell_width_ / kCellLetter); }
@@ -167,8 +168,8 @@ class MatrixDrawing {
 
   void cell(FaultIndex fault, std::size_t column) {
     const Assessment& row = advice_.rows[columns_[column]];
-    const std::optional<Outcome>& worst = row.cells[fault].worst;
-    const std::string text = words_.cell(row.cells[fault]);
+    const std::optional<Outcome>& worst = row.cells[fault].equal.worst;
+    const std::string text = words_.cell(row.cells[fault].equal);
     const Shade& shade =
         *std::ranges::find_if(kShades, [&](const Shade& s) { return !worst || worst->ending <= s.up_to; });
     cells_.push_back({x_of(column), y_, cell_width_, kCellHeight,

@@ -3,13 +3,14 @@
 #include <tuple>
 
 #include "sim/batch/stored_runs.hpp"
+#include "sim/clusters/advice/rule.hpp"
 #include "sim/clusters/advice/subject.hpp"
 
 namespace netsplit::advice {
 
 bool is_worse(const Outcome& one, const Outcome& other) {
-  return std::tuple(one.ending, one.lost, other.left, one.outage) >
-         std::tuple(other.ending, other.lost, one.left, other.outage);
+  return std::tuple(one.ending, one.lost, one.split, other.left, one.outage) >
+         std::tuple(other.ending, other.lost, other.split, one.left, other.outage);
 }
 
 std::vector<std::string> measures_of(const Study& study) { return subject_of(study.system).measures(study); }
@@ -25,9 +26,30 @@ std::vector<std::vector<Outcome>> read_outcomes(const Study& study, const batch:
     const TrialIndex trial{prepared.configuration_of(run.id).scenario};
     Outcome outcome = subject_of(study.system).outcome(measured, study.trials[trial], study);
     outcome.run = run.id;
+    outcome.seed = static_cast<std::size_t>(run.id % prepared.plan.seeds.count());
     outcomes[run.id / prepared.plan.seeds.count()].push_back(outcome);
   }
   return outcomes;
+}
+
+void store_outcomes(const batch::Prepared& prepared, batch::Store& store) {
+  std::optional<Study> study = study_of(prepared.plan);
+  if (!study) return;
+  const GridRuns grid = stored_grid(*study, prepared, store);
+  const std::vector<Candidate> candidates = candidates_of(*study, prepared);
+  std::vector<batch::StoredOutcome> all;
+  for (const RowIndex r : grid.ids())
+    for (const TrialIndex t : grid[r].ids())
+      for (const Outcome& run : grid[r][t])
+        all.push_back({.run = run.run,
+                       .fault = study->fault_of(t).name,
+                       .setting = candidates[r.index()].label,
+                       .ending = std::string(subject_of(study->system).ending_key(run)),
+                       .per_year = study->fault_of(t).per_year * study->trials[t].share,
+                       .outage = run.outage,
+                       .lost = run.lost.value_or(0),
+                       .split_brain = run.split.seconds});
+  store.write_outcomes(all);
 }
 
 }  // namespace netsplit::advice

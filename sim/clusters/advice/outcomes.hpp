@@ -24,6 +24,16 @@ enum class Ending : std::uint8_t {
   unsafe_at_end,
 };
 
+inline constexpr std::size_t kEndingCount = static_cast<std::size_t>(Ending::unsafe_at_end) + 1;
+
+/// How long a split brain has lasted. A greater value is a worse one.
+struct SplitTime {
+  /// It still held at the end of the run.
+  bool is_lasting = false;
+  double seconds = 0;
+  friend auto operator<=>(const SplitTime&, const SplitTime&) = default;
+};
+
 /// Times are in seconds.
 struct Outcome {
   /// Row of the plan. The numbers after the last row are those of Advice::further.
@@ -57,9 +67,14 @@ struct Outcome {
   /// The primary restarted without its data, and its replicas copied that. `lost` is then only the age of the
   /// run.
   bool loses_all = false;
+  SplitTime split{};
+  /// With `unsafe_for_a_while`: an entity of sharding ran twice, and no singleton did.
+  bool doubles_entity = false;
+  /// The position of its seed. The plan has the first Study::seeds of them.
+  std::size_t seed = 0;
 };
 
-/// Orders runs by their ending, then by their loss, their lost members and their outage.
+/// Orders runs by their ending, then by their loss, their split brain, their lost members and their outage.
 bool is_worse(const Outcome& one, const Outcome& other);
 
 /// The measures that the plan must ask for.
@@ -68,6 +83,9 @@ std::vector<std::string> measures_of(const Study& study);
 /// By configuration of the plan: its runs that have finished.
 std::vector<std::vector<Outcome>> read_outcomes(const Study& study, const batch::Prepared& prepared,
                                                 const batch::Store& store);
+
+/// Writes the table `outcome` of a results file. Does nothing for a plan without a study. Throws OutputError.
+void store_outcomes(const batch::Prepared& prepared, batch::Store& store);
 
 inline double in_seconds(Duration time) { return std::chrono::duration<double>(time).count(); }
 

@@ -1,10 +1,13 @@
-// Writes the advice as JSON.
+// Writes the advice as JSON, and its rows as CSV.
 
 #include <fmt/ranges.h>
 
 #include <cmath>
 
+#include "sim/base/escape.hpp"
+#include "sim/clusters/advice/checks.hpp"
 #include "sim/clusters/advice/page/fix.hpp"
+#include "sim/clusters/advice/page/study.hpp"
 #include "sim/clusters/advice/report.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
@@ -12,16 +15,24 @@
 namespace netsplit::advice {
 namespace {
 
-// By Finding and Availability.
+// By Finding, Availability and Check.
 constexpr std::string_view kFindingKeys[] = {
     "recommended", "incomplete", "untested", "unavailable", "unsafe", "single-point-of-failure", "conflict"};
 constexpr std::string_view kAvailabilityKeys[] = {"available", "needs-lease", "historical", "needs-operator",
                                                   "own"};
 
+constexpr std::string_view kCheckKeys[] = {"availability", "safety",   "single-point-of-failure",
+                                           "goal",         "restarts", "outage"};
+
 Json rounded(std::optional<double> value) { return value ? Json(std::round(*value * 1e4) / 1e4) : Json(); }
 
 std::string_view ending_key(const Cell& cell, const Advice& advice) {
   return subject_of(advice.study.system).ending_key(cell.worst.value_or(Outcome{}));
+}
+
+/// A repaired winner takes the place and the label of the row that it repairs.
+bool is_listed(const Advice& advice, RowIndex row) {
+  return row == advice.focus || (!advice.rows[row].candidate.is_variation && row != advice.unrepaired);
 }
 
 Json cut_survived(const Assessment& row) {
@@ -41,6 +52,14 @@ Json remedy_json(const Advice& advice, const Risk& risk, const Wording& words, L
           {"runs", by.cells[risk.fault].runs},
           {"worst", ending_key(by.cells[risk.fault], advice)},
           {"price", words.price(advice.focus, *risk.remedy, advice.study.faults.size())}};
+}
+
+Json mean_of(const std::optional<batch::Estimate>& estimate) {
+  return estimate ? rounded(estimate->mean) : Json();
+}
+
+Json half_width_of(const std::optional<batch::Estimate>& estimate) {
+  return estimate && estimate->count > 1 ? rounded(estimate->half_width) : Json();
 }
 
 Json row_json(const Advice& advice, RowIndex r, const batch::Prepared& prepared, const std::string& program,
@@ -65,27 +84,40 @@ Json row_json(const Advice& advice, RowIndex r, const batch::Prepared& prepared,
                  {"lost-seconds", rounded(cell.worst->lost)},
                  {"two-writers", cell.worst->has_two_writers},
                  {"failover-seconds", rounded(cell.worst->failover)},
-                 {"mean-outage-seconds", rounded(cell.outage)},
+                 {"equal-runs", cell.equal.count},
+                 {"mean-outage-seconds", rounded(cell.equal.outage)},
                  {"replay", command_for(program + " run", *cell.worst, advice, prepared)}});
   Json missed = Json::array();
   for (const Demand demand : row.missed) missed.push(kDemandFlags[static_cast<std::size_t>(demand)]);
-  return {{"label", row.candidate.label},
-          {"settings", settings},
-          {"availability", kAvailabilityKeys[static_cast<std::size_t>(row.candidate.availability)]},
-          {"unsafe-in", fault_of(row.unsafe)},
-          {"single-point-of-failure", fault_of(row.single_point)},
-          {"why-not", words.objection(r)},
-          {"minutes-a-year", row.has_cost ? rounded(row.minutes_a_year) : Json()},
-          {"full-stops-a-year", row.has_cost ? rounded(row.stops_a_year) : Json()},
-          {"failover-seconds", rounded(row.failover)},
-          {"pause-survived-seconds", rounded(row.pause_survived)},
-          {"two-singletons-pause-seconds", rounded(row.pause_doubling)},
-          {"cut-survived-seconds", cut_survived(row)},
-          {"lost-seconds", rounded(row.lost)},
-          {"write-seconds", rounded(row.latency)},
-          {"missed", missed},
-          {"wins", advice.wins.empty() ? Json() : rounded(advice.wins[r])},
-          {"faults", cells}};
+  const auto outage = yearly_outage(row), difference = further_outage(row, advice.rows[advice.focus]);
+  Json by_seed = Json::array();
+  for (const std::optional<double>& minutes : row.minutes) by_seed.push(rounded(minutes));
+  return {
+      {"label", row.candidate.label},
+      {"strategy", row.candidate.strategy},
+      {"chosen", r == advice.focus},
+      {"deciding-check",
+       r == advice.focus ? Json() : Json(kCheckKeys[static_cast<std::size_t>(deciding_check(advice, r))])},
+      {"settings", settings},
+      {"availability", kAvailabilityKeys[static_cast<std::size_t>(row.candidate.availability)]},
+      {"unsafe-in", fault_of(row.unsafe)},
+      {"single-point-of-failure", fault_of(row.single_point)},
+      {"why-not", words.objection(r)},
+      {"minutes-a-year", row.has_cost ? rounded(row.minutes_a_year) : Json()},
+      {"minutes-half-width", half_width_of(outage)},
+      {"minutes-by-seed", by_seed},
+      {"minutes-more", mean_of(difference)},
+      {"minutes-more-half-width", half_width_of(difference)},
+      {"full-stops-a-year", row.has_cost ? rounded(row.stops_a_year) : Json()},
+      {"failover-seconds", rounded(row.failover)},
+      {"pause-survived-seconds", rounded(row.pause_survived)},
+      {"two-singletons-pause-seconds", rounded(row.pause_doubling)},
+      {"cut-survived-seconds", cut_survived(row)},
+      {"lost-seconds", rounded(row.lost)},
+      {"write-seconds", rounded(row.latency)},
+      {"missed", missed},
+      {"wins", advice.wins.empty() ? Json() : rounded(advice.wins[r])},
+      {"faults", cells}};
 }
 
 }  // namespace
@@ -99,8 +131,7 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
   };
   Json rows = Json::array(), faults = Json::array(), risks = Json::array();
   for (const RowIndex r : advice.rows.ids())
-    if (!advice.rows[r].candidate.is_variation || r == advice.focus)
-      rows.push(row_json(advice, r, prepared, program, words));
+    if (is_listed(advice, r)) rows.push(row_json(advice, r, prepared, program, words));
   for (const Fault& fault : advice.study.faults)
     faults.push({{"name", fault.name},
                  {"title", fault.title.in(language)},
@@ -119,9 +150,13 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
                                        : Json(words.without_remedy(advice.focus, risk.fault))}});
   const std::string conf =
       fmt::format("{}\n", fmt::join(configuration_lines(focus.candidate, advice.study), "\n"));
+  const StudyView view = study_view(advice, language);
   return {{"recommended", advice.is_recommended() ? Json(focus.candidate.label) : Json()},
           {"best", focus.candidate.label},
           {"answer", words.headline() + " " + words.explanation()},
+          {"why", view.why},
+          {"price", view.price},
+          {"seeds", advice.study.seeds},
           {"finding", kFindingKeys[static_cast<std::size_t>(advice.finding)]},
           {"cluster", advice.study.title.in(language)},
           {"failover-seconds", rounded(focus.failover)},
@@ -140,6 +175,39 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
           {"not-tested", words.not_tested()},
           {"faults", faults},
           {"rows", rows}};
+}
+
+std::string advice_csv(const Advice& advice, const batch::Prepared& prepared, Language language) {
+  constexpr std::string_view kKeys[] = {"label",
+                                        "strategy",
+                                        "chosen",
+                                        "minutes-a-year",
+                                        "minutes-half-width",
+                                        "minutes-more",
+                                        "minutes-more-half-width",
+                                        "full-stops-a-year",
+                                        "failover-seconds",
+                                        "two-singletons-pause-seconds",
+                                        "lost-seconds",
+                                        "deciding-check",
+                                        "why-not"};
+  const Wording words(advice, language);
+  std::string text = fmt::format("{}\n", fmt::join(kKeys, ","));
+  for (const RowIndex r : advice.rows.ids()) {
+    if (!is_listed(advice, r)) continue;
+    Json row = row_json(advice, r, prepared, "", words);
+    // The figures of a row that dropped out early come from fewer runs.
+    if (!yearly_outage(advice.rows[r])) row["minutes-a-year"] = row["full-stops-a-year"] = Json();
+    std::vector<std::string> fields;
+    for (const std::string_view key : kKeys) {
+      const Json& value = *row.find(key);
+      fields.push_back(value.is_null()     ? ""
+                       : value.is_string() ? csv_field(printable(value.text()))
+                                           : to_json_text(value));
+    }
+    text += fmt::format("{}\n", fmt::join(fields, ","));
+  }
+  return text;
 }
 
 }  // namespace netsplit::advice

@@ -15,20 +15,11 @@ namespace netsplit::advice {
 namespace {
 
 // A bar separates the cells of a row of headings.
-constexpr Text kStrategyHeadings[] = {
-    {"|minutes|full stops|", "|minutos|paradas|"},
-    {"strategy|a year|a year|why not", "estrategia|al año|al año|por qué no"}};
-constexpr Text kTimeoutHeadings[] = {
-    {"|minutes||survives|two singletons|", "|minutos||resiste una|dos instancias|"},
-    {"{}|a year|failover|a pause of|at a pause of|why not",
-     "{}|al año|relevo|pausa de|con pausa de|por qué no"}};
 constexpr Text kRiskHeadings{"At the assumed rates|once in", "Con las frecuencias supuestas|cada"};
 constexpr Text kDetailHeadings{"fault|a year|outage|worst run", "fallo|al año|sin servicio|peor ejecución"};
 constexpr Text kGridHeadings{"fault|a year (assumed)", "fallo|al año (supuesto)"};
-constexpr Text kTimeoutsOf{"{0} with {1}:\n", "{0} con {1}:\n"};
 constexpr Text kYears{"{0} {0:year|years}", "{0} {0:año|años}"};
 constexpr Text kDays{"{0} {0:day|days}", "{0} {0:día|días}"};
-constexpr Text kOrMore{"{} or more", "{} o más"};
 constexpr Text kAssumedTitle{"Assumed:\n", "Supuestos:\n"};
 constexpr Text kUntestedTitle{"Not tested:\n", "Sin probar:\n"};
 constexpr Text kWatchRun{"To watch “{}”:", "Para ver «{}»:"};
@@ -57,47 +48,6 @@ std::string aligned(TextRows rows) {
   for (TextRow& row : rows)
     for (std::string& cell : row) cell = printable(cell);
   return wrapped_table(rows, true) + "\n";
-}
-
-std::string strategy_table(const Advice& advice, const Wording& words) {
-  std::vector<RowIndex> shown = other_strategies(advice);
-  if (shown.empty()) return "";
-  shown.insert(shown.begin(), advice.focus);
-  std::vector<TextRow> rows{cells_of(words(kStrategyHeadings[0])), cells_of(words(kStrategyHeadings[1]))};
-  for (const RowIndex r : shown) {
-    const Assessment& row = advice.rows[r];
-    rows.push_back({row.candidate.strategy, words.amount(row.minutes_a_year), words.amount(row.stops_a_year),
-                    words.objection(r)});
-  }
-  return aligned(rows);
-}
-
-std::string timeout_table(const Advice& advice, const Wording& words) {
-  if (!rules_of(advice.study).has_one_timeout) return "";
-  const Candidate& focus = advice.rows[advice.focus].candidate;
-  const auto joined = [](const Candidate& candidate, auto part) {
-    std::string text;
-    for (const auto& timeout : candidate.timeouts) text += (text.empty() ? "" : ", ") + timeout.*part;
-    return text;
-  };
-  using Timeout = std::pair<std::string, std::string>;
-  const bool has_several = focus.timeouts.size() > 1;
-  std::vector<TextRow> rows{
-      cells_of(words(kTimeoutHeadings[0])),
-      cells_of(words(kTimeoutHeadings[1], has_several ? "" : terms_of(advice.study).timeout))};
-  for (const RowIndex r : same_strategy(advice)) {
-    const Assessment& row = advice.rows[r];
-    const int stated = words.limits(r).first.stated;
-    const std::string survived = stated > 0 ? Wording::at_least(stated) : "-";
-    rows.push_back({joined(row.candidate, &Timeout::second), words.amount(row.minutes_a_year),
-                    words.promised(row.failover),
-                    stated > 0 && !row.pause_fatal ? words(kOrMore, survived) : survived,
-                    row.pause_doubling ? Wording::safe_limit(row) : "-", words.objection(r)});
-  }
-  return (has_several
-              ? words(kTimeoutsOf, printable(focus.strategy), printable(joined(focus, &Timeout::first)))
-              : "") +
-         aligned(rows);
 }
 
 std::string interval_text(double per_year, Language language) {
@@ -151,7 +101,8 @@ std::string restart_table(const Advice& advice, const Wording& words) {
   const IdVector<FaultIndex, Cell>& cells = advice.rows[advice.focus].cells;
   for (const FaultIndex f : cells.ids())
     if (const auto& worst = cells[f].worst; worst && worst->is_in_pods)
-      rows.push_back({"  " + words.title(f), worst->has_stopped ? "-" : Wording::at_most(cells[f].outage),
+      rows.push_back({"  " + words.title(f),
+                      worst->has_stopped ? "-" : Wording::at_most(cells[f].equal.outage),
                       words.cell(cells[f])});
   if (rows.size() == 1) return "";
   return aligned(rows);
@@ -161,9 +112,8 @@ std::string restart_table(const Advice& advice, const Wording& words) {
 std::string rates_text(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
                        Language language) {
   const Wording words(advice, language);
-  std::string text = strategy_table(advice, words) + timeout_table(advice, words) +
-                     risk_table(advice, words, language) + transient_table(advice, words) +
-                     restart_table(advice, words);
+  std::string text =
+      risk_table(advice, words, language) + transient_table(advice, words) + restart_table(advice, words);
   if (const std::string firmness = words.firmness(); !firmness.empty()) text += paragraph(firmness);
   for (const auto& [title, endings] : words.shown_faults()) {
     text += paragraph(title);
@@ -205,7 +155,7 @@ std::string details_text(const Advice& advice, const batch::Prepared& prepared, 
       if (row.cells[f].worst)
         rows.push_back({advice.study.faults[f].name,
                         number_text(advice.study.faults[f].per_year, 3, language),
-                        words.amount(row.cells[f].outage) + " s", words.cell(row.cells[f])});
+                        words.amount(row.cells[f].equal.outage) + " s", words.cell(row.cells[f])});
     text += "\n" + aligned(rows);
   }
   return text;
@@ -221,7 +171,7 @@ batch::Grid matrix_grid(const Advice& advice, Language language) {
   for (const RowIndex r : matrix_columns(advice)) {
     grid.headings.push_back(advice.rows[r].candidate.label);
     for (const FaultIndex f : advice.study.faults.ids())
-      grid.cells[f.index()].push_back(words.cell(advice.rows[r].cells[f]));
+      grid.cells[f.index()].push_back(words.cell(advice.rows[r].cells[f].equal));
   }
   return grid;
 }

@@ -54,6 +54,10 @@ class FieldReader {
     // The cluster's reader says why one node is too few.
     if (text_ == "1") return {1, 1};
     const std::size_t dots = text_.find("..");
+    // The greatest size depends on the system, which may not be known yet.
+    constexpr Text kNoSize{"{} is not a number of members, such as 3",
+                           "{} no es un número de miembros, como 3"};
+    if (dots == std::string::npos && !parse_number<std::size_t>(text_)) refuse(say(kNoSize, shown(text_)));
     if (dots == std::string::npos) return {count(2), count(2)};
     const SizeRange range{count_in(text_.substr(0, dots), 2, clusters::kMostModelled),
                           count_in(text_.substr(dots + 2), 2, clusters::kMostModelled)};
@@ -197,6 +201,7 @@ void ClusterRequest::set(Field field, const std::string& text) {
     case Field::may_lose: may_lose = read.time(Duration{0}, std::chrono::seconds{100}, kLossForm); break;
     case Field::arbiter_zones: arbiter_zones = read.arbiter_zones(); break;
     case Field::hosts: hosts = read.hosts(); break;
+    case Field::sharding: has_sharding = true; break;
     case Field::members: members = text; break;
     default: INVARIANT(field == Field::lease, "the field describes a cluster"); has_lease = true;
   }
@@ -227,6 +232,7 @@ TypedFields ClusterRequest::spelled() const {
   add(Field::expendable, spelling_of(expendable));
   add(Field::arbiter_zones, spelling_of(arbiter_zones));
   add(Field::hosts, config::hosts_text(hosts));
+  add(Field::sharding, has_sharding ? "on" : "");
   add(Field::system, system);
   add(Field::discovery, discovery);
   add(Field::faults, faults);
@@ -245,7 +251,8 @@ bool ClusterRequest::has(Field field) const {
   return std::ranges::contains(spelled(), field, &TypedFields::value_type::first);
 }
 
-void ClusterRequest::add_discovery(const config::Settings& settings) {
+void ClusterRequest::add_facts_of(const config::Settings& settings) {
+  has_sharding = has_sharding || settings.has_sharding;
   if (settings.discovery.empty() || !discovery.empty() || seed_nodes) return;
   if (settings.seed_nodes == 0) set(Field::discovery, settings.discovery);
   else seed_nodes = std::min(settings.seed_nodes, clusters::kMostModelled);

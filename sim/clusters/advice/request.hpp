@@ -15,7 +15,7 @@ namespace netsplit::advice {
 using TypedFields = std::vector<std::pair<Field, std::string>>;
 
 /// The fields up to this one change the scenarios of a study.
-inline constexpr Field kLastScenarioField = Field::hosts;
+inline constexpr Field kLastScenarioField = Field::sharding;
 
 inline constexpr std::size_t kMostArbiters = 9;
 
@@ -56,6 +56,7 @@ struct ClusterRequest {
   Goal goal{};
   /// A lease service is outside of the zones.
   bool has_lease = false;
+  bool has_sharding = false;
 
   /// Reads one value. A time without a unit is in seconds. Requires a field of the advice. Throws BadInput.
   void set(Field field, const std::string& text);
@@ -64,8 +65,8 @@ struct ClusterRequest {
   /// The fields up to kLastScenarioField that have a value. set() reads them back.
   TypedFields spelled() const;
   bool has(Field field) const;
-  /// Adds the discovery of a settings file, unless the user has given one.
-  void add_discovery(const config::Settings& settings);
+  /// Adds the sharding of a settings file, and its discovery unless the user has given one.
+  void add_facts_of(const config::Settings& settings);
 };
 
 /// Throws BadInput.

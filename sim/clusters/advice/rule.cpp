@@ -8,13 +8,14 @@
 #include "sim/base/math.hpp"
 #include "sim/base/random.hpp"
 #include "sim/batch/shortlist.hpp"
+#include "sim/batch/statistics.hpp"
 #include "sim/clusters/advice/subject.hpp"
 
 namespace netsplit::advice {
 namespace {
 
-/// A change of a default must save more than this share of the outage, and more than so many standard errors.
-constexpr double kLeastGain = 0.1, kStandardErrors = 3;
+/// A change of a default must save more than this share of the outage, and more than chance explains.
+constexpr double kLeastGain = 0.1;
 constexpr int kRateDraws = 1000;
 /// Among unsafe rows, a smaller loss counts in steps of so many seconds.
 constexpr double kLossStep = 30;
@@ -27,33 +28,50 @@ using FaultRates = IdVector<FaultIndex, double>;
 /// Requires at least one run, and a cell that has its worst run.
 void add_trial(const std::vector<Outcome>& runs, double share, Cell& cell) {
   const auto count = static_cast<double>(runs.size());
-  double mean = 0, squares = 0;
   for (const Outcome& run : runs) {
-    mean += run.outage / count;
     ++cell.runs;
     cell.whole += run.ending == Ending::unharmed ? 1U : 0U;
     cell.like_worst += run.ending == cell.worst->ending ? 1U : 0U;
     cell.varies = cell.varies || (run.ending != runs.front().ending && cell.ending() >= Ending::degraded);
     cell.share += run.ending == cell.worst->ending ? share / count : 0;
-    cell.stops += run.has_stopped ? share / count : 0;
     cell.all_stay += run.ending == Ending::unharmed ? share / count : 0;
   }
-  for (const Outcome& run : runs) squares += (run.outage - mean) * (run.outage - mean);
-  cell.outage += share * mean;
-  if (count > 1) cell.variance += share * share * squares / (count - 1) / count;
 }
 
-/// With one seed, a trial has no variance of its own. The difference from the previous draw stands in for it.
-void add_spread_of_draws(const RunsByTrial& runs, const Study& study, Assessment& row) {
-  for (std::size_t position = 1; position < runs.size(); ++position) {
-    const TrialIndex t{position}, previous{position - 1};
-    const Trial &trial = study.trials[t], &before = study.trials[previous];
-    if (runs[t].size() != 1 || runs[previous].empty() || trial.fault != before.fault ||
-        trial.hits_oldest != before.hits_oldest)
-      continue;
-    const double difference = trial.share * (runs[t].front().outage - runs[previous].front().outage);
-    row.cells[trial.fault].variance += difference * difference;
+/// Adds the runs of a trial that have one of the plan's seeds. A seed has a run for each varied condition.
+void add_equal_runs(const std::vector<Outcome>& runs, double share, std::size_t seeds, EqualRuns& equal) {
+  const auto is_equal = [&](const Outcome& run) { return run.seed < seeds; };
+  const auto count = static_cast<double>(std::ranges::count_if(runs, is_equal));
+  std::vector<std::pair<double, double>> sums_and_counts(seeds);
+  for (const Outcome& run : runs) {
+    if (!is_equal(run)) continue;
+    if (!equal.worst || is_worse(run, *equal.worst)) equal.worst = run;
+    ++equal.count;
+    equal.shares[static_cast<std::size_t>(run.ending)] += share / count;
+    equal.stops += run.has_stopped ? share / count : 0;
+    equal.outage += share * (run.outage / count);
+    sums_and_counts[run.seed].first += run.outage;
+    ++sums_and_counts[run.seed].second;
   }
+  equal.outages.resize(seeds, 0.0);
+  for (std::size_t seed = 0; seed < seeds; ++seed) {
+    const auto [sum, of_seed] = sums_and_counts[seed];
+    if (of_seed == 0) equal.outages[seed].reset();
+    if (equal.outages[seed]) *equal.outages[seed] += share * sum / of_seed;
+  }
+}
+
+/// All trials draw their start and their phases from the same seed. So only whole seeds are independent.
+BySeed minutes_by_seed(const Assessment& row, const FaultRates& rates, std::size_t seeds) {
+  BySeed minutes(seeds, 0.0);
+  for (const FaultIndex f : rates.ids())
+    for (std::size_t seed = 0; seed < seeds && rates[f] > 0; ++seed) {
+      const BySeed& outages = row.cells[f].equal.outages;
+      const std::optional<double> outage = outages.empty() ? std::nullopt : outages[seed];
+      if (!outage) minutes[seed].reset();
+      if (minutes[seed]) *minutes[seed] += rates[f] * *outage / 60;
+    }
+  return minutes;
 }
 
 void note_run(const Outcome& run, const Trial& trial, const Study& study, Assessment& row) {
@@ -114,17 +132,17 @@ batch::Objections objections_to(const Assessment& row) {
 RowIndex cheapest(const IdVector<RowIndex, Assessment>& rows, const std::vector<RowIndex>& among,
                   const FaultRates& rates) {
   const std::vector<FaultIndex> faults = rates.ids();
-  IdVector<RowIndex, double> cost(rows.size()), variance(rows.size());
-  for (const RowIndex r : among)
-    for (const FaultIndex f : faults) {
-      cost[r] += rates[f] * rows[r].cells[f].outage;
-      variance[r] += rates[f] * rates[f] * rows[r].cells[f].variance;
-    }
+  IdVector<RowIndex, double> cost(rows.size());
+  IdVector<RowIndex, BySeed> by_seed(rows.size());
+  for (const RowIndex r : among) {
+    for (const FaultIndex f : faults) cost[r] += rates[f] * rows[r].cells[f].equal.outage;
+    by_seed[r] = minutes_by_seed(rows[r], rates, rows[r].minutes.size());
+  }
   return std::ranges::min(among, {}, [&](RowIndex r) {
     const bool is_beaten = std::ranges::any_of(among, [&](RowIndex other) {
-      const double gain = cost[r] - cost[other];
-      return gain > kLeastGain * cost[r] &&
-             gain > kStandardErrors * math::sqrt(variance[r] + variance[other]);
+      if (cost[r] - cost[other] <= kLeastGain * cost[r]) return false;
+      const batch::Estimate gain = batch::paired(by_seed[r], by_seed[other]).difference;
+      return gain.count < 2 || gain.mean > gain.half_width;
     });
     return std::tuple(is_beaten, rows[r].candidate.changes, cost[r],
                       std::string_view(rows[r].candidate.label));
@@ -197,19 +215,22 @@ Assessment assess(Candidate candidate, const RunsByTrial& runs, const Study& stu
   for (const TrialIndex t : runs.ids()) {
     if (runs[t].empty()) row.is_complete = false;
     else add_trial(runs[t], study.trials[t].share, row.cells[study.trials[t].fault]);
+    add_equal_runs(runs[t], study.trials[t].share, study.seeds, row.cells[study.trials[t].fault].equal);
     if (runs[t].empty() && study.fault_of(t).per_year > 0) row.has_cost = false;
   }
   for (const FaultIndex f : study.faults.ids()) {
-    if (study.faults[f].kind == FaultKind::restart && !study.faults[f].is_aside &&
-        row.cells[f].has_split_brain())
-      ++row.restart_splits;
-    row.minutes_a_year += study.faults[f].per_year * row.cells[f].outage / 60;
-    row.stops_a_year += study.faults[f].per_year * row.cells[f].stops;
+    const Cell& cell = row.cells[f];
+    if (study.faults[f].kind == FaultKind::restart && !study.faults[f].is_aside) {
+      row.restart_splits += cell.has_split_brain() ? 1U : 0U;
+      row.equal_restart_splits += cell.equal.has_split_brain() ? 1U : 0U;
+    }
+    row.minutes_a_year += study.faults[f].per_year * cell.equal.outage / 60;
+    row.stops_a_year += study.faults[f].per_year * cell.equal.stops;
   }
+  row.minutes = minutes_by_seed(row, rates_of(study), study.seeds);
   std::ranges::sort(latencies);
   // A primary that has lost its synchronous replica writes faster, so a slow run shows the healthy cluster.
   if (!latencies.empty()) row.latency = latencies[latencies.size() * 9 / 10];
-  add_spread_of_draws(runs, study, row);
   find_pause_limits(std::move(pauses), study, row);
   return row;
 }
@@ -237,7 +258,7 @@ std::vector<RowIndex> shortlist(const Advice& advice) {
     return std::tuple(objections_to(row), row.fragile_sizes.size(),
                       row.unsafe ? static_cast<int>(row.lost.value_or(0) / kLossStep) : 0,
                       row.missed.size() - is_slow, is_slow,
-                      row.passes() && !advice.is_review() ? row.restart_splits : 0);
+                      row.passes() && !advice.is_review() ? row.equal_restart_splits : 0);
   };
   std::vector<RowIndex> rows =
       rows_that(advice, [](const Assessment& row) { return !row.candidate.is_variation; });
@@ -355,7 +376,7 @@ std::vector<RowIndex> same_strategy(const Advice& advice) {
 }
 
 std::optional<RowIndex> present_row(const Advice& advice) {
-  if (advice.is_review()) return kOwnRow;
+  if (advice.is_review() || advice.study.are_files_safe) return kOwnRow;
   const auto rows = rows_that(advice, [&](const Assessment& row) {
     return std::ranges::all_of(advice.study.present, [&](const std::string& set) {
       return with_set(row.candidate.settings, set) == row.candidate.settings;

@@ -2,6 +2,7 @@
 // The rule that chooses a setting for a cluster: safety, no single point of failure, the goal, restarts, the
 // least outage, and defaults in a near tie. docs/reference/review.md defines it.
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -12,14 +13,31 @@
 
 namespace netsplit::advice {
 
+/// A figure for each seed of the plan. It is missing for a seed that lacks a run.
+using BySeed = std::vector<std::optional<double>>;
+
+/// The runs of a fault with the seeds of the plan. More runs find worse runs, so a comparison of rows reads
+/// only these.
+struct EqualRuns {
+  std::optional<Outcome> worst;
+  std::size_t count = 0;
+  /// By Ending: the share of the fault's occurrences.
+  std::array<double, kEndingCount> shares{};
+  /// The share that stops all members, and the mean outage in seconds.
+  double stops = 0, outage = 0;
+  BySeed outages{};
+
+  Ending ending() const { return worst ? worst->ending : Ending::unharmed; }
+  bool has_split_brain() const { return ending() >= Ending::unsafe_for_a_while; }
+};
+
 /// One fault under one candidate.
 struct Cell {
   /// Nothing if no run has finished.
   std::optional<Outcome> worst;
-  /// The shares of the fault's occurrences that end like the worst run, and that stop all members.
-  double share = 0, stops = 0;
-  /// The mean outage in seconds, and the variance of that mean.
-  double outage = 0, variance = 0;
+  EqualRuns equal{};
+  /// The share of the fault's occurrences that end like the worst run.
+  double share = 0;
   /// One of its runs fails the safety step.
   bool is_unsafe = false;
   /// The share of the fault's occurrences after which all members remain.
@@ -79,7 +97,9 @@ struct Assessment {
   Candidate candidate;
   IdVector<FaultIndex, Cell> cells{};
   bool is_complete = true;
+  /// These three come from the equal runs.
   double minutes_a_year = 0, stops_a_year = 0;
+  BySeed minutes{};
   /// The longest failover after a fault that the cluster must survive.
   std::optional<double> failover{};
   /// All members stayed in every pause up to this one. The shortest pauses that cost a member, and that give
@@ -91,8 +111,8 @@ struct Assessment {
   std::set<Demand> missed{};
   /// The values of Trial::size that have a single point of failure.
   std::set<std::size_t> fragile_sizes{};
-  /// The faults of the kind `restart` that give a split brain.
-  std::size_t restart_splits = 0;
+  /// The faults of the kind `restart` that give a split brain: in any run, and in the equal runs.
+  std::size_t restart_splits = 0, equal_restart_splits = 0;
   Limits limits{};
   /// The largest Outcome::lost, and the 90th percentile of Outcome::latency.
   std::optional<double> lost{}, latency{};
@@ -162,6 +182,8 @@ struct Advice {
   std::optional<RowIndex> usual{};
   /// Only in a review. They do not fail the safety step.
   std::vector<HuntedCuts> hunted{};
+  /// The winner of the rule, if the focus is a repair of it.
+  std::optional<RowIndex> unrepaired{};
 
   bool is_review() const { return purpose == Purpose::review; }
   bool is_recommended() const { return finding == Finding::recommended; }

@@ -112,6 +112,9 @@ std::optional<Study> stored_study(const batch::Plan& plan) {
   if (stored.has("hosts"))
     study.hosts = config::hosts_in(stored.at("hosts").text()).value_or(config::Hosts{});
   if (stored.has("present")) study.present = stored.at("present").texts();
+  study.has_sharding = is_set(stored, "sharding");
+  if (stored.has("files-are-safe")) study.are_files_safe = stored.at("files-are-safe").flag();
+  study.seeds = static_cast<std::size_t>(plan.seeds.count());
   study.not_run = stored.at("not-run").texts();
   if (stored.has("goal")) read_stored_goal(stored, study);
   for (const CaseJson& item : stored.at("faults").items()) study.faults.push_back(stored_fault(item));
@@ -192,6 +195,8 @@ Json to_json(const Study& study) {
     stored.add("may-lose-ms", ms(*study.may_lose))
         .add("arbiters", study.arbiters)
         .add("assumed-arbiters", study.are_arbiters_assumed);
+  if (study.has_sharding) stored.add("sharding", true);
+  if (study.are_files_safe) stored.add("files-are-safe", *study.are_files_safe);
   if (!study.hosts.empty()) stored.add("hosts", config::hosts_text(study.hosts));
   if (!study.product.empty()) stored.add("product", study.product);
   return stored;

@@ -178,6 +178,12 @@ struct Study {
   /// Only for a review of settings that fail without any fault. The runs have corrected settings. A plan does
   /// not store it.
   std::optional<Correction> correction{};
+  /// The members run sharding, and clients that visit its entities.
+  bool has_sharding = false;
+  /// The plan's only setting comes from the user's files, and their review gave this verdict.
+  std::optional<bool> are_files_safe{};
+  /// The number of the plan's seeds. Only their runs enter a comparison of settings.
+  std::size_t seeds = 1;
 
   /// The fault of a trial.
   const Fault& fault_of(TrialIndex trial) const { return faults[trials[trial].fault]; }

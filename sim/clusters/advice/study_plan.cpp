@@ -73,6 +73,7 @@ Study describe_study(const Campaign& campaign) {
   for (const Zone& zone : cluster.zones) study.zones.push_back(zone.members.size());
   study.title = cluster_title(cluster, study);
   study.system = cluster.system;
+  study.has_sharding = cluster.has_sharding;
   study.hosts = hosts_in(cluster);
   study.is_lease_in_zone = cluster.lease_zone.has_value();
   study.has_lease = study.is_lease_in_zone || campaign.request.has_lease;
@@ -89,9 +90,12 @@ Study describe_study(const Campaign& campaign) {
   return study;
 }
 
-std::uint64_t seeds_for(const Campaign& campaign) {
+/// Large clusters get fewer seeds. An interval needs at least two.
+std::uint64_t seeds_for(const Campaign& campaign, const StudyOptions& options) {
+  constexpr std::size_t kSmall = 12, kMedium = 24;
   const std::size_t members = campaign.cluster.size();
-  return members <= 12 ? 3 : members <= 24 ? 2 : 1;
+  if (members <= kSmall) return 3;
+  return (members <= kMedium ? 2U : 1U) + (options.has_one_setting ? 0U : 1U);
 }
 
 /// Removes each "&KEY=VALUE" from the end of a name, and returns these fields.
@@ -113,12 +117,17 @@ enum class Tested : std::uint8_t { always, by_default, if_named };
 
 /// The faults that can happen in the cluster. The cuts of groups come only with `has_names`.
 std::vector<std::pair<PlacedFault, Tested>> possible_faults(Catalogue catalogue, const Cluster& cluster,
-                                                            bool is_shipped, bool has_names) {
-  if (is_shipped) fit_shipped_faults(cluster, catalogue);
+                                                            bool has_names) {
+  if (catalogue.has_shipped) fit_shipped_faults(cluster, catalogue);
   std::vector<CatalogueEntry> required;
   if (subject_of(cluster.system).rules().has_resolver) required = goal_faults(cluster);
   for (const CatalogueEntry& entry : read_catalogue("", cluster.system).entries)
-    if (entry.fault.name == kSafetyPause && !cluster.goal.empty()) required.insert(required.begin(), entry);
+    if (entry.fault.name == kSafetyPause) {
+      required.insert(required.begin(), entry);
+      // The verdict on safety must not depend on the user's file.
+      std::ranges::replace_if(
+          catalogue.entries, [](const CatalogueEntry& own) { return own.fault.name == kSafetyPause; }, entry);
+    }
   const auto name_of = [](const CatalogueEntry& entry) { return std::string_view(entry.fault.name); };
   for (const CatalogueEntry& entry : required)
     if (!std::ranges::contains(catalogue.entries, entry.fault.name, name_of))
@@ -130,7 +139,8 @@ std::vector<std::pair<PlacedFault, Tested>> possible_faults(Catalogue catalogue,
   };
   for (const CatalogueEntry& entry : catalogue.entries) {
     // Other discoveries are of interest only while that of the cluster is unknown.
-    const bool is_usual = !is_shipped || !entry.fault.is_aside || cluster.restarts.discovery.empty();
+    const bool is_usual =
+        !entry.fault.is_clause || !entry.fault.is_aside || cluster.restarts.discovery.empty();
     if (std::ranges::contains(required, entry.fault.name, name_of)) add(entry, Tested::always);
     else add(entry, is_usual ? Tested::by_default : Tested::if_named);
   }
@@ -150,7 +160,7 @@ void add_smaller_sizes(const Catalogue& catalogue, bool has_names, Campaign& cam
   }
   for (const ClusterRequest& request : sizes) {
     const Cluster cluster = read_cluster(request);
-    for (auto& [own, tested] : possible_faults(catalogue, cluster, request.faults.empty(), has_names)) {
+    for (auto& [own, tested] : possible_faults(catalogue, cluster, has_names)) {
       const auto all = std::ranges::find(campaign.faults, own.fault.name,
                                          [](const PlacedFault& placed) { return placed.fault.name; });
       if (all == campaign.faults.end()) continue;
@@ -174,10 +184,9 @@ void add_smaller_sizes(const Catalogue& catalogue, bool has_names, Campaign& cam
 Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
                       const std::vector<std::string>& names) {
   const Catalogue catalogue = read_catalogue(request.faults, cluster.system);
-  const bool is_shipped = request.faults.empty();
   Campaign campaign{request, cluster, catalogue.times};
   std::vector<std::string> known;
-  for (auto& [placed, tested] : possible_faults(catalogue, cluster, is_shipped, !names.empty())) {
+  for (auto& [placed, tested] : possible_faults(catalogue, cluster, !names.empty())) {
     known.push_back(placed.fault.name);
     const bool is_chosen =
         names.empty() ? tested == Tested::by_default : std::ranges::contains(names, placed.fault.name);
@@ -186,7 +195,9 @@ Campaign campaign_for(const ClusterRequest& request, const Cluster& cluster,
   for (const std::string& name : names)
     if (!std::ranges::contains(known, name))
       throw BadInput("--splits", say(kNoSuchSplit, shown(name)), names_of_faults(name, known));
-  if (campaign.faults.empty()) throw BadInput("--faults", say(kNoFaultFits), say(kNoFaultFitsHint));
+  const auto is_safety_pause = [](const PlacedFault& placed) { return placed.fault.name == kSafetyPause; };
+  if (!std::ranges::contains(names, kSafetyPause) && std::ranges::all_of(campaign.faults, is_safety_pause))
+    throw BadInput("--faults", say(kNoFaultFits), say(kNoFaultFitsHint));
   add_smaller_sizes(catalogue, !names.empty(), campaign);
   return campaign;
 }
@@ -207,15 +218,15 @@ void add_scenarios(const Campaign& campaign, const StudyOptions& options, batch:
                            one.fields.empty() ? "" : fmt::format(".of-{}", one.trial.size));
       plan.scenarios.push_back({path, to_pretty_json(one.scenario) + "\n"});
     }
-  if (!options.keeps_seeds) plan.seeds = {1, seeds_for(campaign)};
+  if (!options.keeps_seeds) plan.seeds = {1, seeds_for(campaign, options)};
 }
 
-std::optional<Study> add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
+Study add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan) {
   const Cluster& cluster = campaign.cluster;
   Study study = describe_study(campaign);
   add_scenarios(campaign, options, plan);
   subject_of(study.system).add_axes(cluster, study, plan);
-  if (plan.scenarios.size() == 1 && !options.is_for_review) return {};
+  study.seeds = static_cast<std::size_t>(plan.seeds.count());
   for (const std::string& measure : measures_of(study)) plan.measures.push_back(measure);
   plan.study = to_json(study);
   study.names = campaign.request.names;

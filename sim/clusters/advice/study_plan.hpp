@@ -28,16 +28,15 @@ struct StudyOptions {
   std::string folder;
   /// The user has chosen the seeds.
   bool keeps_seeds = false;
-  /// A review needs the study even for a single scenario, which `compare` shows as a plain table.
-  bool is_for_review = false;
+  /// The plan has only the settings of the user, so it compares no outages.
+  bool has_one_setting = false;
 };
 
 /// Adds the scenarios, and the seeds unless the user has chosen them.
 void add_scenarios(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
 
-/// Adds the scenarios and the study. Also adds strategies and timeouts, unless the plan sets them. A single
-/// scenario gets no study.
-std::optional<Study> add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
+/// Adds the scenarios and the study. Also adds strategies and timeouts, unless the plan sets them.
+Study add_study(const Campaign& campaign, const StudyOptions& options, batch::Plan& plan);
 
 /// Adds the user's present settings. The value of a parameter that the study varies competes with the others.
 /// Any other applies to all rows. The plan's own settings, and the axes that `kept` names, stay as they are.

@@ -167,6 +167,8 @@ class Subject {
   std::span<const std::string_view> placeholders() const { return profile_.placeholders; }
   const Text& arbiters() const { return profile_.arbiters; }
 
+  /// The terms that suit this study.
+  virtual const Terms& terms_for(const Study& /*study*/) const { return terms(); }
   /// Throws BadInput if the system cannot have the request's number of members.
   virtual void check_size(const ClusterRequest& request) const;
   /// Adds the parts of a cluster that only this system has. Requires the zones. Throws BadInput.
@@ -241,6 +243,6 @@ std::string system_at(std::string_view address);
 /// `system` is as in Study. Only systems.cpp compares it with the names of the systems.
 const Subject& subject_of(std::string_view system);
 inline const Rules& rules_of(const Study& study) { return subject_of(study.system).rules(); }
-inline const Terms& terms_of(const Study& study) { return subject_of(study.system).terms(); }
+inline const Terms& terms_of(const Study& study) { return subject_of(study.system).terms_for(study); }
 
 }  // namespace netsplit::advice

@@ -61,7 +61,9 @@ std::string Wording::result_part(const Outcome& own, const Outcome& other, const
                             is_clearly_longer(waiting_time(other), waiting_time(own));
   std::string outage;
   if (own.awaits_repair) outage = own.has_stopped ? "" : format(language_, subject.terms().endless_outage);
-  else if (waiting_time(own) > 0 && (is_harmless || own.needs_copy || times_differ || other.awaits_repair))
+  // A loss must not hide an outage that the neighbouring cell shows.
+  else if (waiting_time(own) > 0 && (is_harmless || own.needs_copy || times_differ || other.awaits_repair ||
+                                     (subject.rules().has_primary && other.ending < Ending::degraded)))
     outage = format(language_, subject.terms().outage, promised(waiting_time(own)));
   // The others' reaction to a crash is the result of a system without a service.
   const bool only_time_differs = is_harmless && !outage.empty() && own.ending == other.ending &&

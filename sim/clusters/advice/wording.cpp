@@ -8,6 +8,7 @@
 
 #include "sim/base/ascii.hpp"
 #include "sim/base/display.hpp"
+#include "sim/clusters/advice/checks.hpp"
 #include "sim/clusters/advice/comparison.hpp"
 #include "sim/clusters/advice/subject.hpp"
 
@@ -64,12 +65,12 @@ constexpr Text kBestHere{
 constexpr Text kRunsSoFar{"The figures cover only the finished runs.",
                           "Las cifras solo abarcan las ejecuciones terminadas."};
 
-constexpr Text kWhyCost{"it gives more outage in a year", "deja más tiempo sin servicio al año"};
-constexpr Text kWhyNotFaster{
-    "a failover takes only {}, but that saves no clear share of the outage in a year",
-    "un relevo tarda solo {}, pero eso no reduce con claridad el tiempo sin servicio al año"};
-constexpr Text kWhyTie{"it is not clearly better", "no es claramente mejor"};
-
+constexpr Text kMoreOutage{"{} minutes more outage a year", "{} minutos más de parada al año"},
+    kLessOutage{"{} minutes less outage a year", "{} minutos menos de parada al año"},
+    kByChance{"{}, which may be chance", "{}, lo que puede deberse al azar"},
+    kSmallGain{"only {}", "solo {}"}, kSameOutage{"no less outage", "no reduce la parada"},
+    kDroppedEarly{"it had no clearly smaller outage in its first runs",
+                  "en sus primeras ejecuciones no redujo la parada con claridad"};
 constexpr Text kFirmness{
     "If each rate may be ten times higher or lower, this setting wins in {0} of the cases{1}.",
     "Si cada frecuencia puede ser diez veces mayor o menor, este ajuste gana en el {0} de los casos{1}."};
@@ -93,8 +94,8 @@ constexpr Text kEffort{"{0} {0:fault|faults}, {1} runs.", "{0} {0:fallo|fallos},
 constexpr Text kPartEffort{"{0} {0:fault|faults}, only {1} of {2} runs.",
                            "{0} {0:fallo|fallos}, solo {1} de {2} ejecuciones."};
 constexpr Text kFormerSplits{
-    "No recommendation. These results lack the failover times, the rates, and faults such as lasting partitions, a second crash and rollouts. For advice, run compare --members again, into a new file.",
-    "No hay recomendación. A estos resultados les faltan los tiempos de relevo, las frecuencias y fallos como las particiones duraderas, una segunda caída o los despliegues. Para obtener un consejo, repita compare --members con un archivo nuevo."};
+    "No recommendation. These results lack the failover times, the rates, and faults such as lasting partitions, a second crash and rollouts. For advice, run review --members.",
+    "No hay recomendación. A estos resultados les faltan los tiempos de relevo, las frecuencias y fallos como las particiones duraderas, una segunda caída o los despliegues. Para obtener un consejo, ejecute review --members."};
 
 const Terms& terms_of(const Advice& advice) { return terms_of(advice.study); }
 
@@ -134,6 +135,14 @@ std::string Wording::amount(double value) const {
   std::string text = fmt::format("{:.1f}", value);
   if (language_ == Language::spanish) std::ranges::replace(text, '.', ',');
   return text;
+}
+
+std::string Wording::amount(double value, const batch::Estimate& estimate) const {
+  return estimate.count < 2 ? amount(value) : amount(value) + " ± " + amount(estimate.half_width);
+}
+
+std::string Wording::split_time(double seconds) {
+  return seconds < 1 ? fmt::format("{} ms", std::ceil(1000 * seconds)) : at_most(seconds);
 }
 
 std::string Wording::at_most(std::optional<double> seconds) {
@@ -182,10 +191,14 @@ std::string Wording::promise() const {
     return std::ranges::any_of(study.faults,
                                [&](const Fault& fault) { return fault.name == name && fault.must_survive; });
   };
-  std::vector<std::string> sentences;
-  if (survives("crash"))
-    sentences.push_back(format(language_, survives("zone-crash") ? kSurvivesZone : kSurvivesMember));
-  sentences.push_back(lost_writes(advice_.focus));
+  if (!survives("crash")) return caveats();
+  return as_paragraph(
+      {format(language_, survives("zone-crash") ? kSurvivesZone : kSurvivesMember), caveats()});
+}
+
+std::string Wording::caveats() const {
+  const Study& study = advice_.study;
+  std::vector<std::string> sentences{lost_writes(advice_.focus)};
   if (study.is_partial) sentences.push_back(format(language_, kOnlySome));
   for (const Risk& risk : risks_of(advice_))
     if (const std::string& role = study.faults[risk.fault].role; !role.empty() && risk.remedy)
@@ -268,14 +281,21 @@ std::vector<std::string> Wording::objections(RowIndex row) const {
   if (!own.is_available()) return {unavailable(own.candidate), flaw};
   if (!flaw.empty() || row == advice_.focus || advice_.finding == Finding::incomplete) return {flaw};
   if (!own.missed.empty()) return {missed(row)};
-  const std::vector<Comparison> worse = worse_cases(focus_, own, advice_.study);
-  for (const Comparison& one : worse)
-    if (own.restart_splits > focus_.restart_splits && one.changed.worst.is_in_pods)
-      return {risk(row, one.of.fault)};
-  if (rules_of(advice_.study).has_one_timeout && own.failover && focus_.failover > 1.2 * *own.failover)
-    return {format(language_, kWhyNotFaster, promised(own.failover))};
-  if (own.minutes_a_year <= 1.1 * focus_.minutes_a_year) return {format(language_, kWhyTie)};
-  return worse.empty() ? std::vector{format(language_, kWhyCost)} : price_clauses(advice_.focus, row);
+  if (deciding_check(advice_, row) == Check::restarts)
+    return {shown_by(evidence_of(advice_, row, Check::restarts).value())};
+  return {outage_clause(row)};
+}
+
+std::string Wording::outage_clause(RowIndex row) const {
+  // A smaller difference would print as 0.0.
+  constexpr double kLeastMinutes = 0.05;
+  const auto more = further_outage(advice_.rows[row], focus_);
+  if (!more) return format(language_, kDroppedEarly);
+  if (std::fabs(more->mean) < kLeastMinutes) return format(language_, kSameOutage);
+  const std::string clause =
+      format(language_, more->mean > 0 ? kMoreOutage : kLessOutage, amount(std::fabs(more->mean), *more));
+  if (may_be_chance(*more)) return format(language_, kByChance, clause);
+  return more->mean > 0 ? clause : format(language_, kSmallGain, clause);
 }
 
 std::string Wording::objection(RowIndex row) const { return as_sentences(objections(row)); }
@@ -305,6 +325,26 @@ std::string Wording::cell(const Cell& cell) const {
   if (worst.is_in_pods || !rules_of(advice_.study).has_one_timeout) return ending(worst);
   return ending(worst) +
          (worst.ending <= Ending::degraded && worst.failover ? " · " + promised(worst.failover) : "");
+}
+
+std::string Wording::share(const EqualRuns& runs) const {
+  const double percent = std::round(100 * runs.shares[static_cast<std::size_t>(runs.ending())]);
+  return runs.ending() < Ending::degraded || percent >= 100 ? ""
+                                                            : fmt::format("{} %", std::max(percent, 1.0));
+}
+
+std::string Wording::cell(const EqualRuns& runs) const {
+  if (!runs.worst) return "-";
+  if (!share(runs).empty()) return brief_harm(*runs.worst) + " · " + share(runs);
+  return runs.has_split_brain() ? brief_harm(*runs.worst) : cell(Cell{.worst = runs.worst});
+}
+
+std::string Wording::brief_harm(const Outcome& outcome) const {
+  constexpr Text kForTime{"{} for {}", "{} durante {}"}, kForGood{"{} for good", "{} de forma permanente"};
+  // The endings of a database have their times already.
+  if (outcome.split == SplitTime{} || rules_of(advice_.study).has_primary) return ending(outcome);
+  return format(language_, outcome.split.is_lasting ? kForGood : kForTime, ending(outcome),
+                split_time(outcome.split.seconds));
 }
 
 std::string Wording::firmness() const {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/base/say.hpp"
+#include "sim/batch/statistics.hpp"
 #include "sim/clusters/advice/risks.hpp"
 
 namespace netsplit::advice {
@@ -27,6 +28,8 @@ class Wording {
   std::string explanation() const;
   /// The faults that the winner survives, and the writes that it loses. May be empty.
   std::string promise() const;
+  /// The same without the faults that it survives.
+  std::string caveats() const;
   /// Says why the row was not chosen. Empty for the winner.
   std::string objection(RowIndex row) const;
   /// Names the settings in which a row differs from the focus.
@@ -40,6 +43,12 @@ class Wording {
   std::string ending(const Outcome& outcome) const;
   /// "8 left · 48 s", "all stop · 3 of 9 runs".
   std::string cell(const Cell& cell) const;
+  /// "all stop · 27 %". The share counts each run by the chance of its placement.
+  std::string cell(const EqualRuns& runs) const;
+  /// That share. Empty if all runs end alike, or if none ends badly.
+  std::string share(const EqualRuns& runs) const;
+  /// "two clusters for 142 s", "all stop".
+  std::string brief_harm(const Outcome& outcome) const;
   /// "3 of 9 runs". Empty if all runs end alike, or if none ends badly.
   std::string count(const Cell& cell) const;
   /// "no writes for 36 s", "no effect; all stop in 1 of 40 runs". It leaves out parts that say nothing beside
@@ -59,6 +68,10 @@ class Wording {
   std::string risk(RowIndex row, FaultIndex fault) const;
   /// Names the first demand that the row misses. May be empty.
   std::string missed(RowIndex row) const;
+  /// Says how a row's outage differs from the winner's: "3.9 ± 1.0 minutes more outage a year".
+  std::string outage_clause(RowIndex row) const;
+  /// Says why the user's system lacks the candidate.
+  std::string unavailable(const Candidate& candidate) const;
   /// The consequence and the condition of a case that gets worse.
   std::string worse_clause(const Comparison& one) const;
   /// The pause and the cut that a row's members survive, each with its outage.
@@ -105,6 +118,10 @@ class Wording {
   std::pair<Limit, Limit> limits(RowIndex row) const;
   /// With one decimal: "12.2".
   std::string amount(double value) const;
+  /// "15.8 ± 2.1". One seed gives no interval.
+  std::string amount(double value, const batch::Estimate& estimate) const;
+  /// The length of a split brain, rounded up: "2 ms", "142 s".
+  static std::string split_time(double seconds);
   /// Whole seconds, rounded up or down. "-" for nothing.
   static std::string at_most(std::optional<double> seconds);
   static std::string at_least(std::optional<double> seconds);
@@ -132,7 +149,6 @@ class Wording {
   std::string failover_clause(RowIndex row) const;
   /// One outcome of result(). `share` follows its ending.
   std::string result_part(const Outcome& own, const Outcome& other, const std::string& share) const;
-  std::string unavailable(const Candidate& candidate) const;
   std::vector<std::string> objections(RowIndex row) const;
   /// A clause like risk(), for one run.
   std::string shown_by(const Evidence& evidence) const;

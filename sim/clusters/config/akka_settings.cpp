@@ -148,6 +148,7 @@ class AkkaReader {
     if (const Hocon* const centre = find("multi-data-center.self-data-center");
         centre != nullptr && centre->kind != Hocon::Kind::absent && centre->text != "default")
       settings_.data_centre = centre->text;
+    settings_.has_sharding = find("sharding") != nullptr;
     if (find("multi-data-center") != nullptr) assume(say(kOneCentre));
     return std::move(settings_);
   }

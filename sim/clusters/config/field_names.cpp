@@ -9,12 +9,12 @@ namespace {
 
 /// By Field.
 constexpr std::string_view kFieldKeys[] = {
-    "nodes",       "zones",      "zone",      "surge",         "lease-zone", "longest-pause", "faults",
-    "longest-cut", "failover",   "discovery", "seed-nodes",    "workload",   "min-ready",     "roles",
-    "expendable",  "system",     "may-lose",  "arbiter-zones", "hosts",      "members",       "lease",
-    "harmless",    "exhaustive", "rates",     "set",           "over",       "strategies",    "product",
-    "primary",     "env",        "config",    "clock",         "from",       "until",         "ended",
-    "excerpt",     "details"};
+    "nodes",       "zones",    "zone",       "surge",         "lease-zone", "longest-pause", "faults",
+    "longest-cut", "failover", "discovery",  "seed-nodes",    "workload",   "min-ready",     "roles",
+    "expendable",  "system",   "may-lose",   "arbiter-zones", "hosts",      "sharding",      "members",
+    "lease",       "harmless", "exhaustive", "rates",         "set",        "over",          "strategies",
+    "product",     "primary",  "env",        "config",        "clock",      "from",          "until",
+    "ended",       "excerpt",  "details"};
 static_assert(std::size(kFieldKeys) == static_cast<std::size_t>(Field::details) + 1);
 
 constexpr Text kAsFlag{"--{}", "--{}"}, kAsLabel{"“{}”", "«{}»"};

@@ -35,6 +35,7 @@ enum class Field : std::uint8_t {
   may_lose,
   arbiter_zones,
   hosts,
+  sharding,
   // Other fields of the advice.
   members,
   lease,

@@ -17,6 +17,9 @@ constexpr Text kNeverOpened{"this line closes a bracket that is not open",
                             "esta línea cierra una llave o un corchete que no se abrió"};
 constexpr Text kKeyExpected{"a key is missing here, or a part of it is empty",
                             "aquí falta una clave, o una de sus partes está vacía"};
+constexpr Text kMayBeOtherFile{
+    "netsplit reads only the settings of Akka, Pekko, Erlang, Patroni, repmgr, Redis and Sentinel",
+    "netsplit solo lee los ajustes de Akka, Pekko, Erlang, Patroni, repmgr, Redis y Sentinel"};
 constexpr Text kSeparatorExpected{"=, : or {{ must follow this key", "tras esta clave debe ir =, : o {{"};
 constexpr Text kValueExpected{"a value is missing here", "aquí falta un valor"};
 constexpr Text kReserved{"HOCON allows a character of this line only in quotes",
@@ -216,7 +219,7 @@ class HoconParser {
     skip_blank_lines();
     const bool appends = accept("+=");
     if (!appends && !accept("=") && !accept(":") && !rest_.starts_with('{'))
-      refuse_at(row.origin, say(kSeparatorExpected));
+      refuse_at(row.origin, say(kSeparatorExpected), all_.rows.empty() ? say(kMayBeOtherFile) : UserText{});
     skip_blank_lines();
     if (appends)
       row.value = {{Piece::Kind::optional, row.path}, {.kind = Piece::Kind::list, .items = {element()}}};

@@ -141,6 +141,11 @@ Settings settings_in(Sources sources, const SettingsRequest& request) {
     sources.hocon.push_back({sources.files.front().path, ""});
   const bool is_database =
       request.reads_databases && !sources.databases.empty() && !is_erlang && sources.akka_file.empty();
+  constexpr Text kOnlyReviewed{"these are the settings of a database, which only review reads",
+                               "son los ajustes de una base de datos, y solo los lee review"},
+      kOnlyReviewedHint{"to test them, use review FILE", "para probarlos, use review ARCHIVO"};
+  if (!is_database && !sources.databases.empty() && !is_erlang && sources.akka_file.empty())
+    refuse_at({sources.databases.front().source.path}, say(kOnlyReviewed), say(kOnlyReviewedHint));
   constexpr Text kNoDefines{
       "this flag does not apply to a database. Name a file with the changed keys before the others",
       "esta opción no vale para una base de datos. Indique antes de los demás un archivo con las claves cambiadas"};

@@ -147,6 +147,8 @@ struct Settings {
   std::string discovery{};
   /// The ports of Redis and of Sentinel. Each is empty if the files do not give it.
   std::string server_port{}, sentinel_port{};
+  /// The files have keys of Cluster Sharding.
+  bool has_sharding = false;
   /// The user has named a workload of Kubernetes, so steps may use kubectl.
   bool has_workload = false;
   /// 0 if their number is not known.
@@ -161,6 +163,8 @@ struct Settings {
   };
   std::optional<Count> servers{}, arbiters{};
   Layout layout{};
+  /// Says that the request has more arbiters than the files. It precedes the verdict. May be empty.
+  UserText planned{};
   /// Patroni's REST API has an allowlist, and the files show only for so many servers that it admits them.
   std::optional<Count> admitted_servers{};
   /// Sentinel's names for its other primaries.

@@ -6,7 +6,10 @@
 #include "sim/base/ascii.hpp"
 #include "sim/base/parse_number.hpp"
 #include "sim/base/say.hpp"
+#include "sim/clusters/config/akka_keys.hpp"
 #include "sim/clusters/config/database_settings.hpp"
+#include "sim/clusters/config/discovery.hpp"
+#include "sim/clusters/config/hocon.hpp"
 #include "sim/clusters/config/hocon_parser.hpp"
 
 namespace netsplit::config {
@@ -34,6 +37,31 @@ std::vector<KeyList> lists_of(const Settings& settings, std::vector<KeyNote> not
           {settings.no_effect, "no-effect", {"Without effect", "Sin efecto"}},
           {settings.read, "read", {"Read", "Leído"}},
           {std::move(not_modelled), "not-modelled", {"Not modelled", "Sin modelar"}}};
+}
+
+constexpr std::pair<const char*, bool Settings::*> kLinkFlags[] = {{"sharding", &Settings::has_sharding},
+                                                                   {"elixir", &Settings::is_elixir},
+                                                                   {"libcluster", &Settings::has_libcluster}};
+constexpr std::string_view kSwitchWords[] = {"on", "off", "true", "false", "yes", "no"};
+constexpr Text kIdleInFiles{"so it was in the files behind this link",
+                            "así era en los archivos de este enlace"};
+
+/// Adds to a link what the lines and the steps of a change depend on.
+void add_facts_of_steps(const Settings& settings, Json& values) {
+  for (const auto& [key, flag] : kLinkFlags)
+    if (settings.*flag) values.add(key, true);
+  if (!settings.program_file.empty()) values.add("program-file", settings.program_file);
+  // Any other value can name a host.
+  for (const KeyNote& note : settings.read)
+    if (hocon_duration(note.value) || std::ranges::contains(kSwitchWords, note.value))
+      values["read-values"].add(note.key, note.value);
+  // A change repeats such a key if it would wake up. An unknown one may be the user's own word.
+  for (const KeyNote& note : settings.no_effect)
+    if (find_akka_key(note.key) != nullptr || std::ranges::contains(kBootstrapKeys, note.key, &AkkaKey::key))
+      values["no-effect"].add(note.key, fmt::to_string(note.origin.line));
+  for (const std::string& kind : settings.manifests.kinds)
+    values["workloads"].add(kind,
+                            settings.manifests.size() ? fmt::to_string(*settings.manifests.size()) : "");
 }
 
 constexpr Text kFilesHeading{"Files", "Archivos"};
@@ -152,6 +180,7 @@ Json modelled_values(const Settings& settings) {
   if (!settings.server_port.empty()) values.add("server-port", settings.server_port);
   if (!settings.sentinel_port.empty()) values.add("sentinel-port", settings.sentinel_port);
   if (settings.is_complete) values.add("complete", true);
+  add_facts_of_steps(settings, values);
   return values;
 }
 
@@ -205,6 +234,17 @@ Settings settings_from_values(const Json& values) {
       if (other.is_object() && other.find("others") == nullptr)
         settings.others.push_back(settings_from_values(other));
   settings.is_complete = values.find("complete") != nullptr;
+  for (const auto& [key, flag] : kLinkFlags) settings.*flag = values.find(key) != nullptr;
+  settings.program_file = top["program-file"];
+  Values shown = texts(values.find("read-values"));
+  for (KeyNote& note : settings.read) note.value = shown[note.key];
+  for (const auto& [key, line] : texts(values.find("no-effect")))
+    settings.no_effect.push_back(
+        {key, {"URL", parse_number<std::uint32_t>(line).value_or(1)}, "", say(kIdleInFiles)});
+  for (const auto& [kind, replicas] : texts(values.find("workloads"))) {
+    settings.manifests.kinds.insert(kind);
+    if (const auto size = parse_number<std::size_t>(replicas)) settings.manifests.replicas.insert(*size);
+  }
   return settings;
 }
 

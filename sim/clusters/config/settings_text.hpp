@@ -26,7 +26,8 @@ inline constexpr Text kAssumedHeading{"Assumed", "Supuestos"};
 
 Json to_json(const Settings& settings, Language language);
 
-/// The modelled values and the names of known keys, for a link. It has no name of a file or a host.
+/// The modelled values and the names of known keys, for a link. It names no host, and only the file that the
+/// steps need.
 Json modelled_values(const Settings& settings);
 /// The reverse. The protocols check the values later. Throws BadInput.
 Settings settings_from_values(const Json& values);

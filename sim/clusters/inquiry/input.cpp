@@ -106,6 +106,18 @@ config::Settings reviewed_settings(const std::vector<std::string>& paths, config
   return settings;
 }
 
+/// A drop may have further files, as a folder does. Each of those gets a warning.
+config::Settings dropped_settings(const std::vector<std::string>& paths, config::SettingsRequest reader) {
+  constexpr Text kNotSettings{"this is no settings file, so the review leaves it out",
+                              "no es un archivo de ajustes, así que la revisión lo deja fuera"};
+  std::vector<std::string> read, others;
+  for (const std::string& path : paths) (is_for_review(example_path(path)) ? read : others).push_back(path);
+  if (read.empty()) return reviewed_settings(paths, std::move(reader));
+  config::Settings settings = reviewed_settings(read, std::move(reader));
+  for (const std::string& path : others) settings.warnings.add(config::warning_at({path}, say(kNotSettings)));
+  return settings;
+}
+
 }  // namespace
 
 Problems Input::warnings() const {
@@ -120,7 +132,11 @@ Problems Input::warnings() const {
 }
 
 Job job_for(const std::vector<std::string>& paths) {
-  return std::ranges::all_of(paths, is_for_review) ? Job::review : Job::replay;
+  const auto is_for_replay = [](const std::string& path) {
+    return !is_for_review(path) && (is_folder(path) || may_have_logs(path));
+  };
+  const bool has_settings = paths.empty() || std::ranges::any_of(paths, is_for_review);
+  return has_settings && std::ranges::none_of(paths, is_for_replay) ? Job::review : Job::replay;
 }
 
 bool is_cluster_path(const std::string& path) try {
@@ -132,7 +148,9 @@ bool is_cluster_path(const std::string& path) try {
 
 Input read_input(Job job, const std::vector<std::string>& paths, config::SettingsRequest reader) {
   INVARIANT(job != Job::compare, "the job has files");
-  if (job == Job::review) return {job, reviewed_settings(paths, std::move(reader))};
+  if (job == Job::review && reader.names.is_command_line())
+    return {job, reviewed_settings(paths, std::move(reader))};
+  if (job == Job::review) return {job, dropped_settings(paths, std::move(reader))};
   Input input{job, {}, logs::find_log_files(paths)};
   if (reader.paths.empty()) reader.paths = input.logs.settings;
   else input.logs.settings = reader.paths;

@@ -99,7 +99,7 @@ void Inquiry::begin_comparison(const LoadedPrograms& programs) {
   cluster.programs = programs;
   batch::Plan plan;
   const advice::Campaign campaign = advice::campaign_for(request_.cluster, cluster, {});
-  advice::Study study = advice::add_study(campaign, {.is_for_review = true}, plan).value();
+  advice::Study study = advice::add_study(campaign, {}, plan);
   Problems problems;
   own_plan_ = batch::prepare(std::move(plan), registry_, problems);
   if (!own_plan_) throw BadInput(std::move(problems));

@@ -1,5 +1,5 @@
 #pragma once
-// The one path from an operator's input to the answer of `compare`, `review` or `replay`. The command line,
+// The one path from an operator's input to the answer of `review` or `replay`. The command line,
 // the window and the browser all take it.
 
 #include <functional>

@@ -32,6 +32,9 @@ constexpr Text kBrokenEnd{
 constexpr Text kNotText{
     "the file is damaged at line {}, so lines may be missing. Copy it again",
     "el archivo está dañado en la línea {}, así que pueden faltar líneas. Vuelva a copiarlo"};
+constexpr Text kNotTextAtStart{
+    "line {} is not text. If this is a log, it is damaged and may lack lines. Copy it again",
+    "la línea {} no es texto. Si es un registro, está dañado y pueden faltarle líneas. Vuelva a copiarlo"};
 constexpr Text kPackedSettings{
     "netsplit reads no settings from an archive. Unpack this file, and give it with the logs",
     "netsplit no lee ajustes de un archivo comprimido. Extraiga este archivo y apórtelo junto a los registros"};
@@ -141,7 +144,10 @@ UserText read_lines(std::string_view head, const Blocks& rest, StreamSplitter& s
   // A single line was pasted, not copied from a file.
   const bool is_last_cut = number > 0 && is_cut_short(last);
   if (!last.empty() && !is_last_cut) add(last);
-  if (first_damaged > 0) return say(kNotText, first_damaged);
+  // A picture or a program has such bytes from its start.
+  constexpr std::size_t kLinesOfHeader = 3;
+  if (first_damaged > 0)
+    return say(first_damaged <= kLinesOfHeader ? kNotTextAtStart : kNotText, first_damaged);
   if (is_last_cut) return say(kBrokenEnd, number + 1);
   return header && !row.empty() ? say(kBrokenEnd, first_of_row) : UserText{};
 }

@@ -132,10 +132,8 @@ class AkkaReviewer {
   }
 
   advice::SearchOptions search_options(const Parameters& own, const advice::Study& study) const {
-    advice::SearchOptions options{.keeps_rows = options_.is_exhaustive,
-                                  .is_exhaustive = options_.is_exhaustive,
-                                  .purpose = advice::Purpose::review,
-                                  .defaults = defaults_};
+    advice::SearchOptions options{
+        .is_exhaustive = options_.is_exhaustive, .purpose = advice::Purpose::review, .defaults = defaults_};
     if (!study.restarts.discovery.empty() && study.restarts.discovery != config::kBootstrap)
       options.defaults.values.emplace(config::kDiscovery, config::kBootstrap);
     // Fixed addresses are no default, so their risk in a rollout is not a usual one.

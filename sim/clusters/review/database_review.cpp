@@ -141,6 +141,7 @@ class ReviewedDatabase final : public ReviewedSystem {
                       const ReviewOptions& options) const override {
     Review review{std::move(settings)};
     add_facts_of_files(campaign.request, campaign.cluster, review);
+    review.scope = review.settings.planned;
     config::Values& own = review.settings.parameters.values;
     if (own.erase(config::kLocation) > 0) own.merge(advice::locations_in(campaign.cluster));
     const TestedSettings tested =
@@ -151,8 +152,7 @@ class ReviewedDatabase final : public ReviewedSystem {
     study.correction = tested.correction;
     const auto search = std::make_shared<advice::Search>(
         study, examination->prepared, registry,
-        advice::SearchOptions{.keeps_rows = options.is_exhaustive,
-                              .is_exhaustive = options.is_exhaustive,
+        advice::SearchOptions{.is_exhaustive = options.is_exhaustive,
                               .purpose = advice::Purpose::review,
                               .defaults = version_of(own),
                               .changes = advice::database_changes(tested.parameters.values, study)});

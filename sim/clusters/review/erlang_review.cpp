@@ -75,8 +75,8 @@ class ReviewedErlang final : public ReviewedSystem {
  public:
   void check_fields(const advice::ClusterRequest& request) const override {
     using config::Field;
-    for (const Field field :
-         {Field::failover, Field::longest_cut, Field::discovery, Field::seed_nodes, Field::expendable})
+    for (const Field field : {Field::failover, Field::longest_cut, Field::discovery, Field::seed_nodes,
+                              Field::expendable, Field::sharding})
       if (request.has(field)) throw request.names.error(field, say(kOnlyForAkka));
     if (request.has_lease) throw request.names.error(Field::lease, say(kOnlyForAkka));
     constexpr Text kNotForErlang{"this flag does not apply to Erlang", "esta opción no vale para Erlang"};

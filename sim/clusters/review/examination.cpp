@@ -130,7 +130,7 @@ Examination prepare_review(const config::Parameters& own, const advice::Campaign
                            const Registry& registry) {
   batch::Plan plan;
   plan.sets = own.sets("");
-  advice::Study study = advice::add_study(campaign, {.is_for_review = true}, plan).value();
+  advice::Study study = advice::add_study(campaign, {.has_one_setting = true}, plan);
   plan.axes.clear();
   Problems problems;
   auto prepared = batch::prepare(std::move(plan), registry, problems);
@@ -199,7 +199,7 @@ PendingReview begin_review(config::Settings settings, advice::ClusterRequest req
                            const ReviewOptions& options) {
   const ReviewedSystem& system = system_of(settings.product);
   system.check_fields(request);
-  request.add_discovery(settings);
+  request.add_facts_of(settings);
   add_manifests(settings, request);
   const UserText scope = keep_one_centre(settings, request);
   advice::Cluster cluster = system.fit_cluster(settings, request);

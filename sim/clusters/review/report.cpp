@@ -49,6 +49,12 @@ constexpr Text kDefectiveVersion{
 constexpr Text kReviewKind{"Review of a cluster's settings", "Revisión de los ajustes de un clúster"};
 constexpr Text kChangeLines{"Change {}", "Cambie {}"},
     kChangeAndAdd{"Change {}, and add the other keys", "Cambie {} y añada las demás claves"},
+    kMoveToEnd{"Remove these keys from {}. Then add these lines at the end of your settings",
+               "Quite estas claves de {}. Después añada estas líneas al final de sus ajustes"},
+    kChangeRollouts{
+        "This change is no key of your files. Make it with the steps below, and then {} to check it",
+        "Este cambio no es ninguna clave de sus archivos. Hágalo con los pasos de abajo y después {} para comprobarlo"},
+    kHalfMeasure{"{} has the steps for that change.", "Con {} se muestran los pasos de ese cambio."},
     kAddLines{"Add these lines at the end of your settings", "Añada estas líneas al final de sus ajustes"},
     kChangeLive{"Change these settings with the steps below", "Cambie estos ajustes con los pasos de abajo"},
     kLinesOfFile{"{0}, {1:line|lines} {2}", "{0}, {1:línea|líneas} {2}"}, kAndLastOf{"{} and {}", "{} y {}"};
@@ -125,7 +131,8 @@ std::string places_text(const std::vector<config::Origin>& places, Language lang
 }
 
 /// Its heading says where the keys stand.
-advice::Page::Fix main_fix(const config::Parameters& to, const config::Settings& from, Language language) {
+advice::Page::Fix main_fix(const config::Parameters& to, const Review& review, Language language) {
+  const config::Settings& from = review.settings;
   const std::vector<config::Change> changes = config::changes_to(to, from);
   std::vector<config::Origin> places;
   for (const config::KeyNote& note : from.read)
@@ -135,9 +142,18 @@ advice::Page::Fix main_fix(const config::Parameters& to, const config::Settings&
   if (changes.size() == 1 && !places.empty())
     if (auto fix = system.fix_of_one_key(changes.front(), places_text(places, language), from, language))
       return std::move(*fix);
+  if (changes.size() == 1 && !changes.front().is_in_file()) {
+    const UserText check = review.examination->advice.study.names.instruction(config::Field::min_ready,
+                                                                              changes.front().value + "s");
+    return advice::fix_with(format(language, kChangeRollouts, check), {changes.front().text()}, procedure,
+                            language);
+  }
   std::string heading = format(language, kAddLines);
   // An edit of the file alone does not reach a running database, and can harm it.
   if (procedure.rollout == config::Rollout::live) heading = format(language, kChangeLive);
+  // Lines of HOCON have whole paths, so they have no effect inside a block.
+  else if (!places.empty() && !from.product.is_erlang() && !from.product.is_database())
+    heading = format(language, kMoveToEnd, places_text(places, language));
   else if (!places.empty())
     heading = format(language,
                      std::ssize(places) < std::ranges::count_if(changes, &config::Change::is_in_file)
@@ -152,7 +168,7 @@ void add_remedy_fixes(const Review& review, advice::Page& page) {
   for (const Risk& risk : review.risks) {
     if (!risk.remedy) continue;
     advice::Page::Fix fix = remedy_fix(*risk.remedy, review.settings, page.language);
-    if (fix.lines == page.fix.lines) page.fix = main_fix(*risk.remedy, review.settings, page.language);
+    if (fix.lines == page.fix.lines) page.fix = main_fix(*risk.remedy, review, page.language);
     else if (!std::ranges::contains(page.remedy_fixes, fix.lines, &advice::Page::Fix::lines))
       page.remedy_fixes.push_back(std::move(fix));
   }
@@ -230,9 +246,16 @@ advice::Page examined_page(const Review& review, const std::string& program, Lan
   advice::Page page = advice::page_of(examination.advice, examination.prepared, program, language,
                                       {fix_to_row, is_unsure, has_cuts ? hunted->title : UserText{}});
   if (has_cuts) page.watch = watch_command(*hunted, program);
-  if (review.fix && page.is_choice)
+  // The layout of such a cluster must change first, so the steps of a setting are no answer.
+  const bool needs_layout =
+      review.fix && !page.is_choice && examination.advice.finding == advice::Finding::single_point &&
+      !advice::subject_of(examination.advice.study.system).needs(examination.advice, language).empty();
+  if (const config::FieldNames& names = examination.advice.study.names;
+      needs_layout && names.is_command_line())
+    page.leads.push_back(format(language, kHalfMeasure, names.of(config::Field::details)));
+  if (review.fix && (page.is_choice || needs_layout))
     page.remedy_fixes.insert(page.remedy_fixes.begin(), remedy_fix(*review.fix, review.settings, language));
-  else if (review.fix) page.fix = main_fix(*review.fix, review.settings, language);
+  else if (review.fix) page.fix = main_fix(*review.fix, review, language);
   if (review.finding == Finding::not_read) page.verdict = {{format(language, kNotReadVerdict)}};
   system_of(review.settings.product).amend(review, page);
   if (correction)
@@ -305,6 +328,11 @@ advice::Page page_of(const Review& review, const std::string& program, Language 
   add_remedy_fixes(review, page);
   if (!settings.warnings.empty() && settings.unread.empty())
     page.leads.push_back(format(language, kMayDiffer));
+  // Such a key was pasted into a block, so the user believes that it acts.
+  for (const config::KeyNote& note : settings.no_effect)
+    if (note.key.contains(fmt::format(".{}.cluster.", settings.product.root())))
+      page.leads.push_back(advice::as_paragraph(
+          {format(language, kIdleKey, note.key, config::place_text(note.origin), note.remark)}));
   if (settings.read.empty()) page.leads.push_back(format(language, kNothingRead));
   add_unread(settings, review.examination->advice.study.names, page);
   if (!settings.defects.empty())

@@ -87,8 +87,11 @@ ShortHunt::ShortHunt(const advice::Campaign& campaign, const Registry& registry,
           std::clamp<std::uint64_t>(25'000 / (campaign.cluster.size() * campaign.cluster.size()), 20, 1000)) {
   advice::ClusterRequest request = campaign.request;
   request.faults.clear();
+  // The hunt looks only for two clusters.
+  advice::Cluster cluster = campaign.cluster;
+  request.has_sharding = cluster.has_sharding = false;
   batch::Plan plan;
-  advice::add_scenarios(advice::campaign_for(request, campaign.cluster, {"crash"}), {}, plan);
+  advice::add_scenarios(advice::campaign_for(request, cluster, {"crash"}), {}, plan);
   path_ = plan.scenarios.front().path;
   tree_ = json_or_text(plan.scenarios.front().text);
   tree_["timeline"].items().pop_back();

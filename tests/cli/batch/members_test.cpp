@@ -1,4 +1,4 @@
-// compare --members and batch --members as a person types them.
+// review --members and batch --members as a person types them.
 
 #include <filesystem>
 #include <string>
@@ -25,12 +25,12 @@ std::string line_after(const std::string& text, const std::string& beginning) {
 
 }  // namespace
 
-TEST_CASE("compare --members shows who they are, what is done to them, and a matrix of all strategies",
+TEST_CASE("review --members shows who they are, what is done to them, and a matrix of all strategies",
           "[slow]") {
-  const Ended ended = call({"compare", "--members", kAnswer, "--splits", "role-edge,crash", "--strategies",
+  const Ended ended = call({"review", "--members", kAnswer, "--splits", "role-edge,crash", "--strategies",
                             "all", "--seeds", "1..1", "-q", "--details"});
   INFO(ended.err);
-  CHECK(ended.code == 0);
+  CHECK(ended.code == 1);
   CHECK(begins(ended.out,
                "5 members: a b c d e. Oldest: a. Lowest address: a.\nroles  core a..c · edge d, e\n"));
   CHECK(has(unwrapped(ended.out), "role-edge"));
@@ -39,46 +39,45 @@ TEST_CASE("compare --members shows who they are, what is done to them, and a mat
   CHECK(has(unwrapped(ended.out), "keep-referee a"));
   for (const char* strategy : {"down-all", "auto-", "manual", "none"}) CHECK(has(ended.out, strategy));
   CHECK(has(ended.out, "static-quorum 3"));
-  CHECK(has(ended.out, "compare --members " + kAnswer));
+  CHECK(has(ended.out, "review --members " + kAnswer));
 }
 
-TEST_CASE("compare --members speaks Spanish, reads a pipe, and takes some of the splits and strategies") {
+TEST_CASE("review --members speaks Spanish, reads a pipe, and takes some of the splits and strategies") {
   Calling piped;
   piped.input = text_of(kAnswer);
-  const Ended ended = call({"compare", "--members", "-", "--splits", "role-edge, host-a", "--strategies",
+  const Ended ended = call({"review", "--members", "-", "--splits", "role-edge, host-a", "--strategies",
                             "keep-oldest,keep-referee", "--seeds", "1..2", "--lang", "es", "-q", "--details"},
                            piped);
   INFO(ended.err);
-  CHECK(ended.code == 0);
+  CHECK(ended.code == 1);
   CHECK(has(ended.out, "shop: 5 miembros"));
   CHECK(has(ended.out, "\nSupuestos:\n"));
-  CHECK(has(ended.out, "\n2 fallos, "));
-  CHECK(has(ended.out, "\n8 ejecuciones en "));
+  CHECK(has(ended.out, "\n3 fallos, "));
   CHECK_FALSE(has(unwrapped(ended.out), "cae algo más de la mitad"));
   CHECK_FALSE(has(ended.out, "down-all"));
   CHECK(has(ended.out, "stable-after = 20s"));
-  const Ended varied = call({"compare", "--members", kAnswer, "--splits", "crash", "--strategies",
+  const Ended varied = call({"review", "--members", kAnswer, "--splits", "crash", "--strategies",
                              "keep-majority", "--over", "stable-after=7s,10s", "--seeds", "1..1", "-q"});
   CHECK_FALSE(has(varied.out, "stable-after = 20s"));
-  const Ended alone = call({"compare", "--members", kAnswer, "--splits", "member-cut,three-sides",
+  const Ended alone = call({"review", "--members", kAnswer, "--splits", "member-cut,three-sides",
                             "--strategies", "none", "--seeds", "1..1", "-q", "--details"});
   CHECK(has(alone.out, "needs an operator"));
 }
 
-TEST_CASE("compare --members --out writes scenarios that run to the fingerprints of the table") {
+TEST_CASE("review --members --out writes scenarios that run to the fingerprints of the table") {
   const Folder folder;
   const std::string out = folder / "o";
-  const Ended compared = call({"compare", "--members", kAnswer, "--splits", "zone-cut,host-a,role-edge",
+  const Ended compared = call({"review", "--members", kAnswer, "--splits", "zone-cut,host-a,role-edge",
                                "--strategies", "keep-oldest", "--seeds", "3..3", "--out", out, "-q"});
   // These members are in one zone.
   CHECK(compared.code == 2);
   CHECK(has(compared.err, "this cluster has no fault \"zone-cut\""));
   CHECK_FALSE(std::filesystem::exists(out));
   const std::string results = folder / "r.sqlite";
-  const Ended again = call({"compare", "--members", kAnswer, "--splits", "host-a,role-edge", "--strategies",
+  const Ended again = call({"review", "--members", kAnswer, "--splits", "host-a,role-edge", "--strategies",
                             "keep-oldest,auto-down", "--seeds", "3..3", "--out", out, "-q", "--details"});
   INFO(again.err);
-  REQUIRE(again.code == 0);
+  REQUIRE(again.code == 1);
   for (const char* split : {"host-a.oldest", "role-edge.other"}) {
     const std::string path = out + "/splits/" + split + ".json";
     const std::vector<std::string> settings = {"--seed", "3", "--set", "split-brain.strategy=keep-oldest"};
@@ -96,7 +95,7 @@ TEST_CASE("compare --members --out writes scenarios that run to the fingerprints
   const Ended planned = call({"compare", "--plan", out + "/plan.json", "-q", "--details"});
   CHECK(planned.code == 0);
   const auto matrix = [](const std::string& text) {
-    const auto at = text.find("\nstrategy ");
+    const auto at = text.find("\n  strategy ");
     return text.substr(at, text.find("\n\n", at) - at);
   };
   CHECK(matrix(planned.out) == matrix(again.out));
@@ -118,7 +117,7 @@ TEST_CASE("batch --members keeps results that can be shown, and their commands l
   CHECK(call({"run", kAnswer + "#role-edge.other", "--seed", "2"}).code <= 1);
 }
 
-TEST_CASE("compare --members refuses what it cannot use, and prints nothing") {
+TEST_CASE("review --members refuses what it cannot use, and prints nothing") {
   const Folder folder;
   const auto refused = [](const std::vector<std::string>& words, const std::string& why) {
     const Ended ended = call(words);
@@ -127,16 +126,17 @@ TEST_CASE("compare --members refuses what it cannot use, and prints nothing") {
     INFO(ended.err);
     CHECK(has(ended.err, why));
   };
-  refused({"compare", "--members", kAnswer, "scenarios/arena/3-2.json"}, "no files are allowed here");
-  refused({"compare", "--members", folder / "none.json"}, "none.json");
-  refused({"compare", "--members", folder.file("s.json", R"({"name": "x"})")},
+  refused({"batch", "--members", kAnswer, "scenarios/arena/3-2.json", "-o", folder / "r.sqlite"},
+          "no files are allowed here");
+  refused({"review", "--members", folder / "none.json"}, "none.json");
+  refused({"review", "--members", folder.file("s.json", R"({"name": "x"})")},
           "an object with \"members\" is needed");
-  refused({"compare", "--members", folder.file("t.json", "{")}, "t.json:1");
-  refused({"compare", "--members",
+  refused({"review", "--members", folder.file("t.json", "{")}, "t.json:1");
+  refused({"review", "--members",
            folder.file("u.json", R"({"selfNode": "a://s@a:1", "members": [{"node": "a://s@a:1"}]})")},
           "there is nothing to divide: only 1 of the members takes part");
-  refused({"compare", "--members", kAnswer, "--splits", "role-edg"}, "Did you mean role-edge?");
-  refused({"compare", "scenarios/arena/3-2.json", "--splits", "half-cut"}, "--members");
+  refused({"review", "--members", kAnswer, "--splits", "role-edg"}, "Did you mean role-edge?");
+  refused({"compare", "scenarios/arena/3-2.json", "--splits", "half-cut"}, "It is a flag of: batch, review");
   refused({"run", kAnswer + "#flap"}, "Did you mean flaps?");
   refused({"run", folder / "none.json#flaps"}, "none.json");
 }

@@ -51,7 +51,7 @@ TEST_CASE("no output replaces what a verb reads") {
       "batch small.json -o small.json --force",
       "compare small.json -o small.json --seeds 1..2",
       "compare out/plan.json --out out --seeds 1..2",
-      "compare --members splits/flaps.oldest.1.json --splits flaps --out . --seeds 1..2",
+      "review --members splits/flaps.oldest.1.json --splits flaps --out . --seeds 1..2",
   };
   for (const std::string& command : commands) {
     INFO(command);

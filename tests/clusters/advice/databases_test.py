@@ -27,7 +27,7 @@ def call(*words):
 
 
 def advice(cluster):
-    return json.loads(call("compare", "--system", *cluster.split(), "--json", "-q").stdout)
+    return json.loads(call("review", "--system", *cluster.split(), "--json", "-q").stdout)
 
 
 class Files(unittest.TestCase):

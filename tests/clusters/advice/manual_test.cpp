@@ -10,10 +10,10 @@ using namespace netsplit;
 using namespace netsplit::tests;
 
 Json answer(std::vector<std::string> words) {
-  words.insert(words.begin(), {"compare", "--json", "-q", "--seeds", "1..1"});
+  words.insert(words.begin(), {"review", "--json", "-q", "--seeds", "1..1"});
   const Ended ended = call(words);
   INFO(ended.err);
-  REQUIRE(ended.code == 0);
+  REQUIRE(ended.code <= 1);
   return json_or_text(ended.out);
 }
 

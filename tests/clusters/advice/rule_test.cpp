@@ -3,8 +3,10 @@
 #include "sim/clusters/advice/rule.hpp"
 
 #include <algorithm>
+#include <cmath>
 
 #include "sim/base/random.hpp"
+#include "sim/clusters/advice/checks.hpp"
 #include "tests/support/catch.hpp"
 
 namespace netsplit::advice::rule_test {
@@ -23,12 +25,24 @@ Study small_study() {
 Outcome crash(double outage) { return {.ending = Ending::recovered, .outage = outage, .failover = outage}; }
 Outcome paused(double seconds, Ending ending) { return {.ending = ending, .lasted = seconds}; }
 
+/// Each crash has a seed of its own. The other trials have the same runs with each seed.
 Assessment row(const char* name, std::size_t changes, const std::vector<Outcome>& crashes,
                const std::vector<Outcome>& pauses = {paused(10, Ending::unharmed)}) {
+  Study study = small_study();
+  study.seeds = std::max<std::size_t>(crashes.size(), 1);
+  RunsByTrial runs(study.trials.size());
+  for (std::size_t seed = 0; seed < study.seeds; ++seed) {
+    const auto add = [&](std::size_t trial, const Outcome& run) {
+      runs[TrialIndex{trial}].emplace_back(run).seed = seed;
+    };
+    if (!crashes.empty()) add(0, crashes[seed]);
+    add(1, crash(0));
+    for (const Outcome& pause : pauses) add(2, pause);
+  }
   Candidate candidate;
   candidate.label = candidate.strategy = name;
   candidate.changes = changes;
-  return assess(candidate, {crashes, {crash(0)}, pauses}, small_study());
+  return assess(candidate, runs, study);
 }
 
 Advice judged(const IdVector<RowIndex, Assessment>& rows, bool has_partition = true) {
@@ -46,6 +60,45 @@ TEST_CASE("the cost is the rate times the mean outage, weighted by placement") {
   const Assessment one = row("a", 0, {crash(30), crash(50)});
   CHECK(one.minutes_a_year == 2);  // three crashes of 40 s
   CHECK(one.failover == 50);
+}
+
+TEST_CASE("the intervals of an outage and of a difference cover the known mean in about 95 of 100 trials") {
+  constexpr int kTrials = 2000;
+  // A crash costs 30 to 50 s, and 5 to 15 s more with the slower setting. There are three a year.
+  constexpr double kMinutes = 2, kMoreMinutes = 0.5;
+  for (const int seeds : {3, 10}) {
+    Stream random(11);
+    int covered = 0, covered_difference = 0;
+    for (int trial = 0; trial < kTrials; ++trial) {
+      std::vector<Outcome> fast, slow;
+      for (int seed = 0; seed < seeds; ++seed) {
+        fast.push_back(crash(30 + 10 * (random.unit() + random.unit())));
+        slow.push_back(crash(fast.back().outage + 5 + 5 * (random.unit() + random.unit())));
+      }
+      const Assessment first = row("fast", 0, fast), second = row("slow", 0, slow);
+      const auto covers = [](const std::optional<batch::Estimate>& found, double mean) {
+        return found && std::fabs(found->mean - mean) <= found->half_width ? 1 : 0;
+      };
+      covered += covers(yearly_outage(first), kMinutes);
+      covered_difference += covers(further_outage(second, first), kMoreMinutes);
+    }
+    for (const int count : {covered, covered_difference}) {
+      CHECK(count > 0.93 * kTrials);
+      CHECK(count < 0.97 * kTrials);
+    }
+  }
+}
+
+TEST_CASE("a run beyond the plan's seeds can reject a row, but changes none of its figures") {
+  const Assessment equal = row("a", 0, {crash(30), crash(50)});
+  Study study = small_study();
+  study.seeds = 2;
+  RunsByTrial runs = equal.runs;
+  runs[TrialIndex{0}].push_back({.ending = Ending::stopped, .has_stopped = true, .outage = 300, .seed = 2});
+  const Assessment deeper = assess(equal.candidate, runs, study);
+  CHECK(deeper.single_point);
+  CHECK(deeper.minutes == equal.minutes);
+  CHECK(deeper.stops_a_year == 0);
 }
 
 TEST_CASE("a split brain rejects a setting, unless a pause beyond the limit caused it") {

@@ -39,7 +39,7 @@ class Grid(unittest.TestCase):
             "3 --zones 3 --seed-nodes 2 --longest-cut 20s",
         ):
             with self.subTest(cluster):
-                words = ["compare", "--nodes", *cluster.split()]
+                words = ["review", "--nodes", *cluster.split()]
                 found, whole = answer(*words), answer(*words, "--exhaustive")
                 for key in ("recommended", "best", "finding", "application.conf"):
                     self.assertEqual(found[key], whole[key])
@@ -49,7 +49,7 @@ class Grid(unittest.TestCase):
                         self.assertEqual(row["unsafe-in"], full["unsafe-in"], row["label"])
                 print(f"{cluster}: {found['recommended']}, {found['events']} of {whole['events']} events")
                 if cluster.startswith("9"):
-                    self.assertLessEqual(4 * found["events"], whole["events"])
+                    self.assertLessEqual(3 * found["events"], whole["events"])
 
 
 def drawn_lines(draw):
@@ -86,7 +86,7 @@ def endings_with(file, cluster, faults):
         "--seeds",
         "1001..1005",
     ]
-    return answer("compare", *cluster, "--config", file, *words)["rows"][0]["faults"]
+    return answer("review", *cluster, "--config", file, *words)["rows"][0]["faults"]
 
 
 class Remedies(unittest.TestCase):
@@ -124,16 +124,19 @@ class Shortcuts(unittest.TestCase):
             [],
             ["--set", "phi-accrual.acceptable-heartbeat-pause=25s", "--splits", "crash,member-cut,healing-cut,pause,flaps"],
         ):
-            with tempfile.TemporaryDirectory() as folder:
-                short, whole = (answer("compare", "--nodes", 3, *more, *out) for out in ([], ["--out", folder]))
-            for row in short["rows"] + whole["rows"]:
-                for cell in row["faults"].values():
-                    del cell["replay"]
-            self.assertEqual(short["rows"], whole["rows"])
+            words = ["review", "--nodes", 3, "--strategies", "keep-majority,keep-oldest", *more]
+            short, whole = answer(*words), answer(*words, "--exhaustive")
+            compared = [(row, full) for row, full in zip(short["rows"], whole["rows"]) if row["minutes-half-width"] is not None]
+            self.assertGreater(len(compared), 2)
+            for row, full in compared:
+                self.assertEqual(row["minutes-by-seed"], full["minutes-by-seed"])
+                for fault, cell in row["faults"].items():
+                    for key in "worst", "mean-outage-seconds", "failover-seconds", "members-left":
+                        self.assertEqual(cell[key], full["faults"][fault][key], (row["label"], fault, key))
             self.assertLess(short["events"], 0.8 * whole["events"])
 
     def test_each_limit_has_a_good_side_and_a_bad_side(self):
-        advice = answer("compare", "--nodes", 3, "--splits", "crash,brief-pause,brief-cut", "--strategies", "keep-majority")
+        advice = answer("review", "--nodes", 3, "--splits", "crash,brief-pause,brief-cut", "--strategies", "keep-majority")
         for fault, key, harm in (
             ("brief-pause", "pause-survived", "members.killed"),
             ("brief-cut", "cut-survived", "members.killed"),

@@ -161,6 +161,10 @@ class Prices(unittest.TestCase):
             if gets_worse(before, after):
                 self.assertIn(entry["group"], ("worse", "mixed"), entry)
                 self.seen["worse"] += 1
+            if entry["group"] == "better" and is_database:
+                shorter = any(worst(after, harm) < worst(before, harm) for harm in ("outage", "lost"))
+                count = [sum(len(run["flags"]) for run in runs) for runs in (before, after)]
+                self.assertTrue(shorter or count[1] < count[0] or entry["now"]["ending"] != entry["changed"]["ending"], entry)
             if entry["group"] in ("worse", "mixed") and entry["title"] not in note:
                 self.assertIn(entry["title"], titles)
                 self.assertIn(entry["changed"]["text"], results)
@@ -169,7 +173,9 @@ class Prices(unittest.TestCase):
                     "stop" in flags_of(after) and "stop" not in flags_of(before) and not entry["now"]["awaits-repair"]
                 )
         self.assertEqual(review["fix-is-choice"], adds_single_point)
-        self.assertEqual("On a running cluster" in review["text"], not adds_single_point)
+        # If the layout must change first, the steps are only in the details.
+        if review["advice"]["finding"] != "single-point-of-failure" or adds_single_point:
+            self.assertEqual("On a running cluster" in review["text"], not adds_single_point)
 
     def check_missing_remedies(self, review):
         advice, text = review["advice"], " ".join(review["text"].split())
@@ -199,6 +205,8 @@ class Prices(unittest.TestCase):
             for entry, runs in zip(review["table"], now):
                 if is_database:
                     self.check_figures(entry["now"], runs)
+                if review["safe"] and entry["fault"] in SINGLE_FAULTS:
+                    self.assertLessEqual(flags_of(runs), {"loss"} if self.may_lose else set(), entry)
             if review["table"][0]["changed"]:
                 self.check_change(review, now, repeated(folder, review["table"], "changed", harms_of), is_database)
             self.check_missing_remedies(review)

@@ -259,7 +259,7 @@ class Pekko(unittest.TestCase):
         self.assertIn("two clusters. The change adds this risk", one_line(answer["text"]))
 
     def test_the_example_of_the_manual_gets_its_value_and_a_note(self):
-        found = self.answer("compare --nodes 10 --zones 3 --failover 30s --longest-pause 5s")
+        found = self.answer("review --nodes 10 --zones 3 --failover 30s --longest-pause 5s")
         self.assertIn("stable-after = 10s", found["application.conf"])
         self.assertIn("During a rollout (--surge)", found["answer"])
         self.assertEqual(found["steps"]["apply"], "full-restart")

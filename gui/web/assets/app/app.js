@@ -17,6 +17,8 @@ import { chosenFiles, droppedFiles, storeFiles } from "./dropped.js";
 const app = {
   /** @type {Cluster | null} */
   cluster: null,
+  /** The last cluster that no address can hold. The browser's Back returns to it. @type {Cluster | null} */
+  former: null,
   /** @type {Crew | null} */
   crew: null,
   fields: [],
@@ -55,9 +57,24 @@ function showReport(html) {
   element("answer").replaceChildren(...(page.querySelector("main")?.children ?? []));
 }
 
+/**
+ * A page without HTTPS has no clipboard.
+ * @param {any} button
+ */
+async function copyLines(button) {
+  const lines = button.previousElementSibling;
+  try {
+    await navigator.clipboard.writeText(lines.textContent);
+    button.textContent = button.dataset.done;
+  } catch {
+    lines.hidden = false;
+    button.textContent = button.dataset.failed;
+  }
+}
+
 /** @param {{type: string, target: any}} event */
 function followReport({ type, target }) {
-  if (type === "click" && target.matches("pre + button")) navigator.clipboard.writeText(target.previousElementSibling.textContent);
+  if (type === "click" && target.matches("pre + button")) copyLines(target);
   const place = target.title && target.closest(".lanes")?.nextElementSibling;
   if (place) {
     place.textContent = target.title;
@@ -132,12 +149,13 @@ function openCluster(cluster) {
   element("message").textContent = element("told").textContent = "";
   element("count").textContent = text("starting");
   element("busy").hidden = false;
-  element("actions").hidden = true;
+  element("actions").hidden = element("other-files").hidden = true;
   if (isOther) element("report").focus();
   if (!hasEngine()) return finish(text("noEngine"));
   const crew = (app.crew = new Crew((runs) => (element("count").textContent = text("running", runs))));
   examine(cluster, crew).catch((error) => {
     if (!crew.isStopped) finish(error.message ?? text("noEngine"));
+    element("other-files").hidden = crew.isStopped || !cluster.files;
     crew.stop();
   });
 }
@@ -145,7 +163,9 @@ function openCluster(cluster) {
 /** @param {Cluster} cluster */
 function leaveStart(cluster) {
   if (cluster.files?.length === 0) return;
+  /** @type {HTMLDialogElement} */ (element("pasting")).close();
   history.pushState(null, "", inLanguage("#report"));
+  app.former = cluster;
   openCluster(cluster);
 }
 
@@ -155,7 +175,8 @@ async function readAddress() {
   showTexts();
   try {
     const linked = asked.has("ask") && (await valueInLink(asked.get("ask")));
-    openCluster(linked ? { system: linked.system, values: linked.values, flags: { ...linked.flags } } : null);
+    if (linked) openCluster({ system: linked.system, values: linked.values, flags: { ...linked.flags } });
+    else openCluster(asked.has("report") ? app.former : null);
   } catch {
     openCluster(null);
     alert(text("linkBroken"));
@@ -168,7 +189,13 @@ function setLanguage(code) {
   history.replaceState(null, "", inLanguage(location.hash.replace(/[#&]lang=../, "")));
   showTexts();
   if (app.file) conclude(app.crew);
-  else if (element("busy").hidden) openCluster(app.cluster);
+  else if (element("busy").hidden && app.cluster) askWithFields();
+}
+
+function askWithFields() {
+  const given = [...element("fields").querySelectorAll("input")].filter((input) => (input.type === "checkbox" ? input.checked : input.value.trim()));
+  if (app.fields.length) app.cluster.flags = Object.fromEntries(given.map(({ name, value }) => [name, value.trim()]));
+  openCluster(app.cluster);
 }
 
 /** @type {(texts: string[][]) => Dropped[]} */
@@ -177,6 +204,7 @@ const presses = {
   "try-settings": () => leaveStart({ files: filesOf(site.example.filter(([path]) => path.endsWith(".conf"))), flags: { nodes: "5" } }),
   "try-logs": () => leaveStart({ files: filesOf(site.example), flags: {} }),
   "choose-files": () => element("files").click(),
+  "other-files": () => element("files").click(),
   "choose-folder": () => element("folder").click(),
   paste: () => element("pasting").showModal(),
   "read-pasted": () => leaveStart({ files: filesOf([["text", element("pasted").value]]), flags: {} }),
@@ -201,9 +229,7 @@ element("search").addEventListener("submit", (event) => {
 });
 element("fields").addEventListener("submit", (event) => {
   event.preventDefault();
-  const given = [...event.target.querySelectorAll("input")].filter((input) => (input.type === "checkbox" ? input.checked : input.value.trim()));
-  app.cluster.flags = Object.fromEntries(given.map(({ name, value }) => [name, value.trim()]));
-  openCluster(app.cluster);
+  askWithFields();
 });
 for (const type of ["click", "keyup"]) element("answer").addEventListener(type, followReport);
 document.addEventListener("dragover", (event) => event.preventDefault());

@@ -8,7 +8,7 @@ const words = {
   live: ["Watch what happens, guess, and change it.", "Mire qué pasa, adivine y cámbielo."],
   recorded: ["Watch what happens, and guess what comes next.", "Mire qué pasa e intente adivinar qué viene después."],
   find: ["Find", "Buscar"],
-  nothing: ["No lesson has these words.", "Ninguna lección tiene esas palabras."],
+  nothing: ["No scenario has these words.", "Ningún escenario tiene esas palabras."],
 };
 /// Recorded runs cannot be changed.
 const says = words[shelves.every(({ cards }) => cards.every(({ live }) => live)) ? "live" : "recorded"];
@@ -26,13 +26,17 @@ function show() {
   document.getElementById("find-label").textContent = words.find[at];
   document.getElementById("home").setAttribute("href", "index.html#lang=" + document.documentElement.lang);
   field.placeholder = words.find[at];
+  // Back then restores the search and the language.
+  history.replaceState(null, "", "#" + new URLSearchParams({ ...(field.value && { find: field.value }), lang: document.documentElement.lang }));
   for (const button of switches)
     button.setAttribute("aria-pressed", String((button.dataset.language === "es") === (at === 1)));
   const wanted = plain(field.value).split(/\s+/), whole = wanted.join(" ").trim();
   // Plurals have "s" or "es", in English and in Spanish.
   const isIn = (text) => (word) => text.includes(word) || (word.length > 5 && text.includes(word.replace(/e?s$/, "")));
   // Names come first, then titles, then sentences.
-  const placeOf = ({ name, title, about }) =>
+  // The tests of other programs come last.
+  const LAST = 9;
+  const placeOf = ({ name, title, about }) => (whole && name.includes("specs/") ? LAST : 0) +
     [name, ...(title || []), ...about, whole].findIndex((text) => plain(text).includes(whole));
   const sections = shelves.map((shelf) => {
     const cards = shelf.cards.filter(({ name, title, about, headline = [], words: subjects }) => {

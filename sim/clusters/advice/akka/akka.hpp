@@ -7,9 +7,13 @@
 
 namespace netsplit::advice {
 
+/// With sharding, each member visits so many entities a second.
+inline constexpr int kVisitsPerSecond = 1;
+
 class Akka final : public Subject {
  public:
   Akka();
+  const Terms& terms_for(const Study& study) const override;
 
   std::vector<Placement> placements(const CatalogueEntry& entry, const Cluster& cluster) const override {
     return placements_of(entry, cluster);

@@ -11,17 +11,33 @@ namespace netsplit::advice {
 namespace {
 
 constexpr const char *kFirstStart = "first(singleton.starts)", *kLastStart = "last(singleton.starts)";
-/// The state that the scenarios of a study forbid beside two clusters.
-constexpr std::string_view kTwoSingletons = "double-authority";
+constexpr const char* kFailedVisits = "visits.unanswered";
+/// The states that the scenarios of a study forbid beside two clusters.
+constexpr std::string_view kTwoSingletons = "double-authority", kTwoEntities = "entity.held-twice";
 
-/// The advice is about the cluster and its singleton. Some stored studies also have a register, whose harms
-/// do not count.
+/// The advice is about the cluster, its singleton and its entities. Some stored studies also have a register,
+/// whose harms do not count.
 RunEnding of_cluster(RunEnding ending) {
   std::erase_if(ending.harms, [&](const RunEnding::Amount& harm) {
     const batch::MeasureMeaning& meaning = ending.entry(harm).meaning;
-    return meaning.role != MetricRole::split_cluster && meaning.subject != kTwoSingletons;
+    return meaning.role != MetricRole::split_cluster && meaning.subject != kTwoSingletons &&
+           meaning.subject != kTwoEntities;
   });
   return ending;
+}
+
+/// Notes the gravest split brain of a run: two clusters, two singletons, or an entity that runs twice.
+void note_split(const RunEnding& ending, Outcome& outcome) {
+  const auto subject = [&](const RunEnding::Amount& amount) { return ending.entry(amount).meaning.subject; };
+  const auto gravity = [&](const RunEnding::Amount& harm) {
+    return std::pair(ending.entry(harm).meaning.role == MetricRole::split_cluster,
+                     subject(harm) == kTwoSingletons);
+  };
+  if (ending.harms.empty()) return;
+  const RunEnding::Amount gravest = std::ranges::max(ending.harms, {}, gravity);
+  outcome.split = {std::ranges::contains(ending.bad_states, subject(gravest), subject),
+                   in_seconds(Duration{gravest.value})};
+  outcome.doubles_entity = subject(gravest) == kTwoEntities;
 }
 
 /// Refines the ending of a run by the size of the cluster, and by the side on which its clients are.
@@ -38,6 +54,12 @@ Ending cell_ending(const RunEnding& ending, const Outcome& outcome, bool is_stra
   if (is_stranded) return Ending::impaired;
   if (2 * outcome.left < outcome.members && ending.killed_members) return Ending::degraded;
   return outcome.left < outcome.members ? Ending::recovered : Ending::unharmed;
+}
+
+/// The time in which a stop of the whole cluster would fail as many visits. Unit: seconds.
+double outage_of_visits(const MeasuredRun& run, const Trial& trial) {
+  return static_cast<double>(run.value(kFailedVisits).value_or(0)) /
+         (kVisitsPerSecond * static_cast<double>(trial.members));
 }
 
 template <class P>
@@ -107,6 +129,7 @@ Outcome Akka::outcome(const MeasuredRun& run, const Trial& trial, const Study& s
                   .members = trial.members,
                   .has_stopped = ending.ends_in(MetricRole::stopped)};
   outcome.lacks_only_holder = ending.bad_states.size() == 1 && ending.ends_in(MetricRole::no_holder);
+  note_split(ending, outcome);
   const Duration began = run.fault_start(trial);
   outcome.lasted = run.fault_length(trial).transform(in_seconds);
   if (run.time(kLastStart) > began && !outcome.has_stopped)
@@ -129,6 +152,7 @@ Outcome Akka::outcome(const MeasuredRun& run, const Trial& trial, const Study& s
   const double repair = in_seconds(study.times.repair);
   if (outcome.has_stopped) outcome.outage = in_seconds(study.times.full_restart);
   else if (is_stranded || ending.ends_in(MetricRole::no_holder)) outcome.outage = repair;
+  else if (study.has_sharding) outcome.outage = outage_of_visits(run, trial);
   else if (cuts_off == CutOff::nobody || !trial.hits_oldest) outcome.outage = absent;
   else outcome.outage = std::min(outcome.failover.value_or(kNever), outcome.lasted.value_or(kNever) + absent);
   if (cuts_off == CutOff::all) outcome.outage = std::max(outcome.outage, outcome.lasted.value_or(repair));

@@ -14,10 +14,26 @@
 namespace netsplit::advice {
 namespace {
 
-Json member_stack(const Json& membership) {
-  return Json::array({Json{{"phi-accrual", Json::object()}}, Json{{"membership", membership}},
-                      Json{{"split-brain", {{"strategy", "$strategy"}, {"stable-after", "$stable-after"}}}},
-                      "singleton"});
+Json member_stack(const Json& membership, const Cluster& cluster) {
+  // So few that all their shards have a place when the fault begins.
+  constexpr std::size_t kEntitiesPerMember = 3;
+  Json stack =
+      Json::array({Json{{"phi-accrual", Json::object()}}, Json{{"membership", membership}},
+                   Json{{"split-brain", {{"strategy", "$strategy"}, {"stable-after", "$stable-after"}}}}});
+  if (!cluster.has_sharding) return stack.push("singleton");
+  stack.push("replicated-data").push("singleton").push("sharding");
+  return stack.push({{"visits", {{"entities", kEntitiesPerMember * cluster.size()}}}});
+}
+
+/// The visits begin when the cluster has formed, so that none fails without a fault.
+void add_visits(HealthyCluster& healthy) {
+  constexpr Duration kWarmUp = std::chrono::seconds{15};
+  healthy.timeline.push({{"at", config::time_value(healthy.formed)},
+                         {"set", "visits.rate"},
+                         {"on", "all but lease1"},
+                         {"to", fmt::format("{}/s", kVisitsPerSecond)}});
+  healthy.formed += kWarmUp;
+  healthy.expectations.push({{"name", "one entity"}, {"never", "entity.held-twice"}});
 }
 
 /// The cluster forms with the defaults of Bootstrap. With new-cluster-enabled off, it could not.
@@ -31,7 +47,7 @@ Json discovery_step(const std::string& discovery) {
 clusters::FormingCluster on_hosts(const Cluster& cluster, NodeId oldest, bool has_newcomers) {
   clusters::ModelledCluster model = cluster.model;
   model.members[oldest.index()].age_rank = 0;
-  const Json stack = member_stack({{"seed-nodes", model.members[oldest.index()].name}});
+  const Json stack = member_stack({{"seed-nodes", model.members[oldest.index()].name}}, cluster);
   clusters::FormingCluster parts = clusters::forming_cluster(model, stack);
   if (has_newcomers) {
     constexpr Duration kJoining = std::chrono::seconds{15};
@@ -50,7 +66,7 @@ clusters::FormingCluster in_pods(const CatalogueEntry& entry, const Cluster& clu
   for (clusters::ModelledMember& member : model.members) member.age_rank = 1;
   NodeSet seeds = model.everybody();
   seeds.resize(std::min(seeds.size(), cluster.seed_nodes));
-  Json stack = member_stack({{"discovery", entry.discovery}, {"seed-nodes", model.set_text(seeds)}});
+  Json stack = member_stack({{"discovery", entry.discovery}, {"seed-nodes", model.set_text(seeds)}}, cluster);
   const Json probe{{"http-get", Json::object()}};
   stack.items().insert(stack.items().begin(), Json{{"pod", {{"readiness-probe", probe}}}});
   clusters::FormingCluster parts = clusters::forming_cluster(model, stack);
@@ -83,12 +99,15 @@ HealthyCluster Akka::healthy(const CatalogueEntry& entry, const Cluster& cluster
       entry.fault.kind == FaultKind::restart
           ? in_pods(entry, cluster)
           : on_hosts(cluster, placement.oldest, entry.fault.kind == FaultKind::rollout);
-  return {{{"strategy", "keep-majority"}, {"stable-after", config::default_of(config::kStableAfter)}},
-          parts.nodes,
-          parts.timeline,
-          Json::array({Json{{"name", "one cluster"}, {"never", "two-clusters"}},
-                       Json{{"name", "one authority"}, {"never", "double-authority"}}}),
-          parts.formed};
+  HealthyCluster healthy{
+      {{"strategy", "keep-majority"}, {"stable-after", config::default_of(config::kStableAfter)}},
+      parts.nodes,
+      parts.timeline,
+      Json::array({Json{{"name", "one cluster"}, {"never", "two-clusters"}},
+                   Json{{"name", "one authority"}, {"never", "double-authority"}}}),
+      parts.formed};
+  if (cluster.has_sharding) add_visits(healthy);
+  return healthy;
 }
 
 std::vector<std::string> Akka::sets_for(const config::Parameters& settings, const Fault& fault,

@@ -156,16 +156,13 @@ std::vector<std::int64_t> stable_after_seconds(const Cluster& cluster) {
 void Akka::add_axes(const Cluster& cluster, Study& study, batch::Plan& plan) const {
   if (!mentions(plan, kTransportParameter) && !mentions(plan, "membership.lane"))
     study.transport = say(kAssumedTransport);
-  // Without the pause, the shortest timeout would win untested.
-  study.has_own_timeouts = std::ranges::contains(study.faults, kSafetyPause, &Fault::name) &&
-                           !mentions(plan, kStableAfterParameter);
+  study.has_own_timeouts = !mentions(plan, kStableAfterParameter);
   std::vector<std::string> strategies = current_strategies(cluster);
   for (const std::string& role : study.lasting_roles)
     if (const std::string value = fmt::format("keep-majority(role=role {})", role);
         !cluster.expendable.empty() && !std::ranges::contains(strategies, value))
       strategies.push_back(value);
   add_strategies(cluster, strategies, plan);
-  if (plan.scenarios.size() == 1) return;
   // The quorum does not grow in a rollout.
   for (batch::Axis& axis : plan.axes)
     if (parameter_of(axis.name) == kStrategyParameter)

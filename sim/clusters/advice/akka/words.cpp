@@ -9,6 +9,7 @@
 #include "sim/batch/ranking.hpp"
 #include "sim/clusters/advice/akka/akka.hpp"
 #include "sim/clusters/advice/rule.hpp"
+#include "sim/clusters/advice/wording.hpp"
 #include "sim/clusters/config/changes.hpp"
 #include "sim/clusters/config/defaults.hpp"
 #include "sim/clusters/config/discovery.hpp"
@@ -73,6 +74,13 @@ constexpr Text kMoveLease{
     " The lease service fails with its zone. To try it at a site of its own, use --lease instead of --lease-zone.",
     " El servicio de concesiones cae con su zona. Para probarlo en una sede aparte, use --lease en vez de --lease-zone."};
 
+constexpr Text kEntityTwice{"an entity twice", "una entidad duplicada"},
+    kEntityRunsTwice{"an entity {2:runs|can run} on two members at once",
+                     "una entidad {2:se ejecuta|puede ejecutarse} en dos miembros a la vez"},
+    kSplitFor{"{} for up to {}", "{} durante un máximo de {}"},
+    kSplitStays{"{} for good", "{} de forma permanente"};
+constexpr Text kUntestedData{"Other sizes, and your application's data.",
+                             "Otros tamaños y los datos de su aplicación."};
 constexpr Text kOneCluster{"one cluster", "un clúster"};
 constexpr Text kUntestedRestarts{
     "Restarts during a partition. A restarted seed node can found a second cluster.",
@@ -129,6 +137,14 @@ constexpr Terms kAkkaTerms{
     .timeout = "stable-after",
     .settings_key = "application.conf"};
 
+constexpr Terms kShardedTerms = [] {
+  Terms terms = kAkkaTerms;
+  terms.interrupts = {"{}, but it fails the requests of {}", "{}, pero hace fallar las peticiones de {}"};
+  terms.minutes_a_year = {"Minutes a year of failed requests", "Minutos al año de peticiones fallidas"};
+  terms.untested = {"other sizes and your data", "otros tamaños y sus datos"};
+  return terms;
+}();
+
 constexpr Rules kAkkaRules{.has_pause_limit = true,
                            .excuses_defaults = true,
                            .has_one_timeout = true,
@@ -137,6 +153,12 @@ constexpr Rules kAkkaRules{.has_pause_limit = true,
                            .has_membership = true,
                            .refused_fields = kStorageFields,
                            .refusal = kNeedsDatabase};
+
+UserText with_split_time(const UserText& harm, const Outcome& outcome) {
+  if (outcome.split == SplitTime{}) return harm;
+  return say(outcome.split.is_lasting ? kSplitStays : kSplitFor, harm,
+             Wording::split_time(outcome.split.seconds));
+}
 
 bool has_default_strategy(const Advice& advice) {
   return std::ranges::any_of(advice.rows, [&](const Assessment& row) {
@@ -170,6 +192,10 @@ config::Settings as_file(const Candidate& candidate, const Study& study) {
 }  // namespace
 
 Akka::Akka() : Subject({kAkkaTerms, kAkkaRules, shipped_faults(), kNodePlaceholders}) {}
+const Terms& Akka::terms_for(const Study& study) const {
+  return study.has_sharding ? kShardedTerms : kAkkaTerms;
+}
+
 std::vector<std::string> Akka::lines(const Candidate& candidate, const Study& study) const {
   const Json strategy = value_of_setting(candidate.settings.strategy_value(""));
   const bool has_settings =
@@ -239,6 +265,7 @@ std::string Akka::slowing_key(const Candidate& candidate) const {
 UserText Akka::ending(const Outcome& outcome, const Study& study) const {
   if (outcome.is_in_pods && outcome.ending == Ending::unharmed) return say(kOneCluster);
   if (outcome.ending == Ending::stalled && outcome.lacks_only_holder) return say(kNoHolder);
+  if (outcome.doubles_entity) return say(kEntityTwice);
   // In a range of sizes, the number that is left needs the size.
   const bool needs_size =
       outcome.ending == Ending::recovered && !study.trials.empty() && study.trials.front().size > 0;
@@ -250,7 +277,8 @@ UserText Akka::consequence(const Outcome& outcome, bool is_certain, const Study&
   Text clause = kAkkaConsequences[static_cast<std::size_t>(outcome.ending)];
   if (outcome.is_in_pods && outcome.ending == Ending::unharmed) clause = kStaysOneCluster;
   if (outcome.ending == Ending::stalled && outcome.lacks_only_holder) clause = kHolderIsMissing;
-  return say(clause, outcome.left, outcome.members, is_certain);
+  if (outcome.doubles_entity) clause = kEntityRunsTwice;
+  return with_split_time(say(clause, outcome.left, outcome.members, is_certain), outcome);
 }
 
 UserText Akka::harm(const Outcome& outcome, const Study& study) const {
@@ -258,7 +286,7 @@ UserText Akka::harm(const Outcome& outcome, const Study& study) const {
       kOutOfReach{"the survivors are out of reach", "los supervivientes quedan inaccesibles"};
   if (outcome.ending == Ending::stalled && !outcome.lacks_only_holder) return say(kNeedsOperator);
   if (outcome.ending == Ending::impaired) return say(kOutOfReach);
-  if (outcome.ending != Ending::recovered) return ending(outcome, study);
+  if (outcome.ending != Ending::recovered) return with_split_time(ending(outcome, study), outcome);
   return say(kEndingWords[static_cast<std::size_t>(Ending::degraded)], outcome.left, outcome.members);
 }
 
@@ -293,7 +321,7 @@ std::string Akka::needs(const Advice& advice, Language language) const {
 }
 
 std::vector<UserText> Akka::untested(const Advice& advice) const {
-  std::vector<UserText> lines{say(kUntestedRest)};
+  std::vector<UserText> lines{say(advice.study.has_sharding ? kUntestedData : kUntestedRest)};
   if (!std::ranges::contains(advice.study.faults, FaultKind::restart, &Fault::kind))
     lines.insert(lines.begin(), say(kUntestedRestarts));
   if (!has_default_strategy(advice)) lines.push_back(say(kUntestedDefault, kDefaultStrategy));

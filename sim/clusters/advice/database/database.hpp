@@ -37,6 +37,7 @@ class Database final : public Subject {
   // results.cpp
   /// `arbiter_noun` is as Profile::arbiters.
   explicit Database(const Text& arbiter_noun);
+  const Terms& terms_for(const Study& study) const override;
   UserText ending(const Outcome& outcome, const Study& study) const override;
   std::string_view ending_key(const Outcome& outcome) const override;
   UserText consequence(const Outcome& outcome, bool is_certain, const Study& study) const override;

@@ -61,8 +61,8 @@ constexpr Text kDatabaseConsequences[] = {
 constexpr Text kWritesPause{"writes {2:stop|can stop} for up to {0}",
                             "las escrituras {2:se detienen|pueden detenerse} hasta {0}"},
     kBothWrite{
-        "two primaries {2:accept|can accept} writes, and up to {1} of confirmed writes are then lost",
-        "dos primarios {2:aceptan|pueden aceptar} escrituras, y se pierden hasta {1} de escrituras confirmadas"};
+        "two primaries {2:accept|can accept} writes for up to {3}, and up to {1} of confirmed writes are then lost",
+        "dos primarios {2:aceptan|pueden aceptar} escrituras durante un máximo de {3}, y se pierden hasta {1} de escrituras confirmadas"};
 /// These add Outcome::needs_copy to an ending, and to a clause.
 constexpr Text kAndNeedsCopy{"{}, then one replica fewer", "{}, y después una réplica menos"},
     kAndStaysOut{
@@ -119,11 +119,19 @@ constexpr Terms kDatabaseTerms{
          "Tras una caída del primario, ningún otro servidor confirmó escrituras. Si solo un plazo largo impidió el relevo, un fallo más largo aún puede causarlo y perder escrituras. "},
     .tested_settings = {"the tested timers", "los plazos probados"}};
 
+constexpr Terms kRedisTerms = [] {
+  Terms terms = kDatabaseTerms;
+  terms.untested = {
+      "proxies, a replica's lag under load, and large data, which lengthens a failover",
+      "los proxies, el retraso de las réplicas con carga y muchos datos, que alargan un relevo"};
+  return terms;
+}();
+
 constexpr Text kNotForDatabases{"this flag does not apply to a database",
                                 "esta opción no vale para una base de datos"};
-constexpr Field kMembershipFields[] = {Field::zone,      Field::surge,      Field::lease_zone,
-                                       Field::discovery, Field::seed_nodes, Field::workload,
-                                       Field::min_ready, Field::roles,      Field::expendable};
+constexpr Field kMembershipFields[] = {
+    Field::zone,     Field::surge,     Field::lease_zone, Field::discovery,  Field::seed_nodes,
+    Field::workload, Field::min_ready, Field::roles,      Field::expendable, Field::sharding};
 
 /// Neither a long pause nor the defaults excuse a lost write. The failover depends on the phases of two
 /// loops.
@@ -155,8 +163,8 @@ constexpr Text kAlwaysLoses{"Redis replicates asynchronously, so no setting prev
     kNoFence{
         "With failover=automatic, repmgrd promotes a replica without waiting for the old primary to stop. With manual, the default, you must promote one by hand. Patroni can prevent two primaries{}. ",
         "Con failover=automatic, repmgrd promueve una réplica sin esperar a que pare el antiguo primario. Con manual, el valor por defecto, hay que promoverla a mano. Patroni puede evitar que haya dos primarios{}. "},
-    kThirdMachine{"Add a third machine for the {0} ({1}), or fail over by hand. ",
-                  "Añada una tercera máquina para los {0} ({1}) o haga el relevo a mano. "},
+    kThirdMachine{"Run three {0} on three hosts ({1}), or fail over by hand. ",
+                  "Ponga tres {0} en tres máquinas ({1}) o haga el relevo a mano. "},
     kThirdSite{
         "The {0} need three sites, each with fewer than half of them ({1}). Without a third site, switch sites by hand. ",
         "Los {0} necesitan tres sedes, cada una con menos de la mitad ({1}). Sin una tercera sede, cambie de sede a mano. "};
@@ -173,6 +181,10 @@ bool names_copy(const Outcome& outcome) { return outcome.needs_copy && outcome.e
 
 Database::Database(const Text& arbiter_noun)
     : Subject({kDatabaseTerms, kDatabaseRules, shipped_database_faults(), kHostPlaceholders, arbiter_noun}) {}
+
+const Terms& Database::terms_for(const Study& study) const {
+  return study.system == kRedis ? kRedisTerms : terms();
+}
 
 Duration Database::quiet_time(const Blueprint& blueprint) const {
   // A sentinel ignores failures for so long after a pause.
@@ -219,6 +231,7 @@ Outcome Database::outcome(const MeasuredRun& run, const Trial& trial, const Stud
   if (has("writes.missing")) outcome.lost = in_seconds(lost);
   // The clients begin within the first seconds, so such a loss reaches back to their first write.
   outcome.loses_all = has(kEmptyStarts) && outcome.lost && lost + kFirstWrites >= run.fault_start(trial);
+  outcome.split = {has("two-primaries"), in_seconds(run.time("two-primaries.seconds"))};
   outcome.is_near_miss = has("two-primaries.seconds") && !outcome.lost;
   outcome.needs_copy = has(kPromotions) && has(kStaysOut);
   // Long timers delay an outage, which can then be short although only the repair ends it.
@@ -266,7 +279,8 @@ UserText Database::consequence(const Outcome& outcome, bool is_certain, const St
     clause = kBothWrite;
   if (outcome.loses_all && outcome.ending == Ending::unsafe_for_a_while) clause = kLosesAll;
   const UserText words =
-      say(clause, Wording::promised(outcome.outage, study), Wording::loss(outcome.lost, study), is_certain);
+      say(clause, Wording::promised(outcome.outage, study), Wording::loss(outcome.lost, study), is_certain,
+          Wording::split_time(outcome.split.seconds));
   return names_copy(outcome) ? say(kAndStaysOut, words, is_certain) : words;
 }
 
@@ -343,11 +357,14 @@ std::vector<UserText> Database::untested(const Advice& advice) const {
       kEverySecond{
           "Redis's default appendfsync everysec. The runs write each change to the disk at once. A real host that crashes can lose about one more second.",
           "El appendfsync everysec que Redis usa por defecto. Las ejecuciones escriben cada cambio en el disco de inmediato. Una máquina real que cae puede perder cerca de un segundo más."},
+      kLargeData{
+          "Large data. A replica that needs a full copy then takes longer, so the outage and the loss can grow.",
+          "Muchos datos. Una réplica que necesita una copia completa tarda entonces más, así que la parada y la pérdida pueden crecer."},
       kCancelled{
           "A commit that its client cancels while it waits for a replica. Others can read it, and a failover can lose it.",
           "Una transacción que su cliente cancela mientras espera a una réplica. Otros pueden leerla, y un relevo puede perderla."};
   std::vector<UserText> lines{say(kProxies), say(kLoad)};
-  if (advice.study.system == kRedis) lines.push_back(say(kEverySecond));
+  if (advice.study.system == kRedis) lines.insert(lines.end(), {say(kEverySecond), say(kLargeData)});
   if (advice.study.system == kPostgres) lines.push_back(say(kCancelled));
   if (advice.study.product.empty()) return lines;
   if (const config::Product product = config::read_product(advice.study.product);

@@ -65,7 +65,8 @@ class AnswerMaker {
     const std::optional<Risk> urgent = urgent_risk();
     if (urgent) add_urgent_remedy(*urgent);
     else if (differs()) add_change();
-    else if (advice_.is_recommended() || present_) page_.summary = words_.main_times(advice_.focus);
+    else if ((advice_.is_recommended() && page_.study.empty()) || present_)
+      page_.summary = words_.main_times(advice_.focus);
     add_details();
     if (!page_.is_choice) add_risks(urgent);
     add_hunted_risks();
@@ -92,12 +93,14 @@ class AnswerMaker {
     else page_.verdict = {Page::Span{words_.headline()}};
     const bool is_safe = present_ && verdict_.faults.empty() && !differs();
     page_.leads = {as_paragraph({verdict_.reasons, is_safe ? words_.lost_writes(advice_.focus) : ""})};
-    if (!rules_of(study_).has_resolver) return;
+    if (!rules_of(study_).has_resolver || study_.are_files_safe) return;
     const std::string headline = present_ && !advice_.is_review() ? words_.headline() : "";
     if (!advice_.is_recommended() && (!advice_.is_review() || advice_.finding != Finding::untested))
       page_.leads.push_back(as_paragraph({headline, words_.explanation()}));
     if (!advice_.is_recommended() || advice_.is_review()) return;
-    page_.leads.push_back(as_paragraph({headline, present_ ? "" : words_.promise()}));
+    page_.leads.push_back(as_paragraph({headline, present_               ? ""
+                                                  : !page_.study.empty() ? words_.caveats()
+                                                                         : words_.promise()}));
     page_.fix =
         fix_with(words_(kPasteInto, terms_of(study_).settings_file),
                  configuration_lines(focus_.candidate, study_), procedure_of_focus(advice_), page_.language);
@@ -292,7 +295,7 @@ class AnswerMaker {
     std::vector<Risk> risks = listed_risks();
     std::erase_if(risks, [&](const Risk& risk) { return urgent && risk.remedy == urgent->remedy; });
     const auto is_main = [&](const Risk& risk) {
-      return is_double_split(risk) || (!is_common(advice_, risk.fault) && !is_said(risk));
+      return is_double_split(risk) || ((page_.is_study || !is_common(advice_, risk.fault)) && !is_said(risk));
     };
     std::size_t counted = 0;
     for (auto risk = risks.begin(); risk != risks.end(); ++risk) {
@@ -302,7 +305,8 @@ class AnswerMaker {
                             std::none_of(risks.begin(), risk, is_twin);
       if (is_shown && !is_double_split(*risk)) ++counted;
       has_main_remedy_ = has_main_remedy_ || (is_shown && risk->remedy);
-      const auto twin = is_shown ? std::find_if(std::next(risk), risks.end(), is_twin) : risks.end();
+      const auto twin =
+          is_shown && !page_.is_study ? std::find_if(std::next(risk), risks.end(), is_twin) : risks.end();
       (is_shown ? page_.risks : page_.further_risks)
           .push_back(danger_of(*risk, twin == risks.end() ? nullptr : &*twin, is_shown));
     }

@@ -14,23 +14,36 @@ using clusters::html_element;
 using clusters::html_text;
 using clusters::with_class;
 
-constexpr Text kAboutCells{
-    "A cell shows the worst ending, and in how many runs. Open it to repeat that run.",
-    "Cada celda muestra el peor final y en cuántas ejecuciones ocurrió. Ábrala para repetir esa ejecución."};
+constexpr Text kCopied{"Copied", "Copiado"},
+    kNotCopied{"Not copied: select the text", "No se ha copiado: seleccione el texto"},
+    kCopySettings{"Copy the settings", "Copiar los ajustes"},
+    kStepsToApply{"Steps to apply", "Pasos para aplicarlos"},
+    kStillPossible{"Still possible:", "Sigue siendo posible:"}, kYearColumn{"a year", "al año"},
+    kRunsColumn{"runs", "ejec."};
+constexpr Text kShareLegend{"How often it ends in", "Con qué frecuencia acaba en"};
+/// By Rank, from Rank::degraded on.
+constexpr Text kShareWords[] = {{"a lesser harm", "un daño menor"},
+                                {"a full stop", "una parada total"},
+                                {"a split brain or lost data", "cerebro dividido o datos perdidos"}};
 
 std::string column_name(const Page::Column& column) {
   return html_element("b", html_text(column.role)) + html_element("small", html_text(column.setting));
 }
 
-/// The lines, and a button that copies them.
-std::string block_of(const std::vector<std::string>& lines, Language language) {
+/// The lines, and a button that copies them. If the browser refuses that, the button says so, and hidden
+/// lines appear.
+std::string block_of(const std::vector<std::string>& lines, Language language,
+                     std::string_view opening = "pre", const Text& label = kCopyLines) {
+  constexpr std::string_view kCopy =
+      "const p=this.previousElementSibling;(async()=>navigator.clipboard.writeText(p.textContent))().then("
+      "()=>this.textContent=this.dataset.done,()=>{p.hidden=false;this.textContent=this.dataset.failed})";
   if (lines.empty()) return "";
   std::string text = "\n";
   for (const std::string& line : lines) text += html_text(line) + "\n";
-  return html_element("pre", text) +
-         html_element(
-             "button onclick=\"navigator.clipboard.writeText(this.previousElementSibling.textContent)\"",
-             html_text(format(language, kCopyLines)));
+  return html_element(opening, text) +
+         html_element(fmt::format(R"(button data-done="{}" data-failed="{}" onclick="{}")",
+                                  kCopied.in(language), kNotCopied.in(language), html_text(kCopy)),
+                      html_text(format(language, label)));
 }
 
 std::string steps(const Page::Fix& fix, Language language) {
@@ -49,15 +62,7 @@ class PageHtml {
   explicit PageHtml(const Page& page) : page_(page) {}
 
   std::string body() const {
-    std::string html = clusters::html_top(page_.verdict, page_.paragraphs(), page_.fields, page_.language) +
-                       costs_html(page_.costs, page_.language) +
-                       with_class("section", "card panels", fix() + risks());
-    if (!page_.fix.lines.empty())
-      html += with_class(
-          "section", "card",
-          html_element("h2", html_text(page_.fix.steps_heading)) + steps(page_.fix, page_.language));
-    for (const Page::Bars& limit : page_.limits) html += bars(limit);
-    html += matrix() + with_class("section", "card panels", options());
+    std::string html = page_.is_study ? study() : review();
     std::string folds;
     for (const Page::Fix& fix : page_.remedy_fixes)
       folds += html_element("details", html_element("summary", html_text(fix.heading)) +
@@ -72,6 +77,44 @@ class PageHtml {
   template <class... A>
   std::string words(const Text& text, const A&... arguments) const {
     return html_text(format(page_.language, text, arguments...));
+  }
+
+  std::string fix_steps() const {
+    return html_element("h2", html_text(page_.fix.steps_heading)) + steps(page_.fix, page_.language);
+  }
+
+  std::string all_bars() const {
+    std::string html;
+    for (const Page::Bars& limit : page_.limits) html += bars(limit);
+    return html;
+  }
+
+  std::string review() const {
+    return clusters::html_top(page_.verdict, page_.paragraphs(), page_.fields, page_.language) +
+           costs_html(page_.costs, page_.language) + with_class("section", "card panels", fix() + risks()) +
+           (page_.fix.lines.empty() ? "" : with_class("section", "card", fix_steps())) +
+           study_html(page_.study, page_.language) + all_bars() + matrix() +
+           with_class("section", "card panels", options());
+  }
+
+  std::string study() const {
+    std::string reasons, actions;
+    auto labelled = page_.reasons();
+    if (!page_.risks.empty())
+      labelled.emplace_back(kStillPossible.in(page_.language), page_.risks.front().harm);
+    for (const auto& [label, text] : labelled)
+      reasons += with_class("p", "lead", html_element("b", html_text(label)) + " " + html_text(text));
+    if (!page_.fix.lines.empty())
+      actions =
+          with_class("div", "copy", block_of(page_.fix.lines, page_.language, "pre hidden", kCopySettings)) +
+          with_class(
+              "details", "apply",
+              html_element("summary", words(kStepsToApply)) + with_class("div", "card", fix() + fix_steps()));
+    return with_class("div", actions.empty() ? "top" : "top with-actions",
+                      clusters::html_top(page_.verdict, page_.leads, page_.fields, page_.language, reasons) +
+                          actions) +
+           study_html(page_.study, page_.language) + matrix() +
+           with_class("section", "card panels", risks() + options()) + all_bars();
   }
 
   std::string fix() const {
@@ -161,16 +204,23 @@ class PageHtml {
   }
 
   std::string table(const std::string& rows) const {
+    const std::string figures = page_.is_study ? with_class("td", "figure", words(kYearColumn)) +
+                                                     with_class("td", "figure", words(kRunsColumn))
+                                               : "";
     const std::string head =
-        table_row("<td></td>", "th", [&](std::size_t c) { return column_name(page_.columns[c]); });
+        table_row("<td></td>" + figures, "th", [&](std::size_t c) { return column_name(page_.columns[c]); });
     return html_element("table", html_element("thead", head) + html_element("tbody", rows));
   }
 
   static std::string matrix_cell(const Page::MatrixCell& cell) {
     const std::string classes = fmt::format("cell rank{}", static_cast<int>(cell.rank));
-    const std::string text =
-        html_text(cell.ending) +
-        (cell.count.empty() ? "" : " " + html_element("span", "· " + html_text(cell.count)));
+    std::string shares;
+    for (const auto& [rank, share] : cell.shares)
+      shares += fmt::format(R"(<i class="share{}" style="width:{:.0f}%"></i>)", static_cast<int>(rank),
+                            100 * share);
+    const std::string text = html_text(cell.ending) +
+                             (cell.count.empty() ? "" : " " + html_element("span", html_text(cell.count))) +
+                             with_class("span", "shares", shares);
     if (!cell.link.empty())
       return fmt::format(R"(<a class="{}" href="{}" target="_blank">{}</a>)", classes, html_text(cell.link),
                          text);
@@ -179,26 +229,35 @@ class PageHtml {
                         with_class("summary", classes, text) + html_element("code", html_text(cell.command)));
   }
 
+  std::string legend() const {
+    std::string html = html_element("span", words(kShareLegend));
+    for (std::size_t s = std::size(kShareWords); s-- > 0;)
+      html += html_element(
+          "span", fmt::format(R"(<i class="share{}"></i>)", s + static_cast<std::size_t>(Rank::degraded)) +
+                      words(kShareWords[s]));
+    return with_class("p", "legend dim", html);
+  }
+
   std::string matrix() const {
     std::string open, folded;
-    std::size_t faults = 0;
     for (const Page::MatrixGroup& group : page_.matrix) {
       std::string rows;
-      for (const Page::MatrixRow& row : group.rows)
-        rows += table_row(with_class("td", "fault", html_text(row.title)), "td",
-                          [&](std::size_t c) { return matrix_cell(row.cells[c]); });
-      faults += group.rows.size();
+      for (const Page::MatrixRow& row : group.rows) {
+        std::string labels = with_class("td", "fault", html_text(row.title));
+        for (const std::string& figure : row.figures) labels += with_class("td", "figure", html_text(figure));
+        rows += table_row(labels, "td", [&](std::size_t c) { return matrix_cell(row.cells[c]); });
+      }
       if (group.is_folded)
         folded += html_element("details", html_element("summary", html_text(group.title)) + table(rows));
       else
-        open += table_row(html_element("th", html_text(group.title)), "td", [](std::size_t) { return " "; }) +
+        open += table_row(html_element(page_.is_study ? R"(th colspan="3")" : "th", html_text(group.title)),
+                          "td", [](std::size_t) { return " "; }) +
                 rows;
     }
-    if (faults == 0) return "";
-    return with_class(
-        "section", "card",
-        card_head(format(page_.language, kSideBySide, faults), format(page_.language, kAboutCells)) +
-            (open.empty() ? "" : table(open)) + folded);
+    if (page_.matrix.empty()) return "";
+    return with_class("section", page_.is_study ? "card equal" : "card",
+                      card_head(page_.matrix_title, page_.matrix_about) + (page_.is_study ? legend() : "") +
+                          (open.empty() ? "" : table(open)) + folded);
   }
 
   const Page& page_;

@@ -8,6 +8,7 @@
 #include "sim/base/display.hpp"
 #include "sim/clusters/advice/layout_text.hpp"
 #include "sim/clusters/advice/page/answer.hpp"
+#include "sim/clusters/advice/page/matrix.hpp"
 #include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 
@@ -16,8 +17,9 @@ namespace {
 
 constexpr Text kAdviceKind{"Advice for a cluster", "Consejo para un clúster"};
 constexpr Text kYours{"Your settings", "Sus ajustes"}, kRecommendedRole{"Recommended", "Recomendados"},
-    kClosestRole{"Closest", "Los más cercanos"}, kAlternativeRole{"Alternative", "Alternativa"};
-constexpr Text kUpTo{"up to {}", "hasta {}"}, kOver{"over {}", "más de {}"}, kNotRun{"not run", "sin probar"};
+    kClosestRole{"Closest", "Los más cercanos"}, kAlternativeRole{"Alternative", "Alternativa"},
+    kFurtherRole{"With the change, and", "Con el cambio, y"};
+constexpr Text kUpTo{"up to {}", "hasta {}"}, kOver{"over {}", "más de {}"};
 constexpr Text kPauseQuestion{"How long may a member pause?", "¿Cuánto puede detenerse un miembro?"},
     kPauseCauses{
         "Garbage collection, CPU throttling or a frozen machine. These limits have a margin",
@@ -26,10 +28,6 @@ constexpr Text kPauseQuestion{"How long may a member pause?", "¿Cuánto puede d
     kCutCauses{"Over TCP, a cut lasts until the next retransmission. These limits have a margin",
                "Con TCP, un corte dura hasta la siguiente retransmisión. Estos límites llevan un margen"},
     kPinned{"your longest: {}", "su máximo: {}"}, kPinAssumed{"assumed: {}", "supuesto: {}"};
-constexpr Text kGroupBetter{"{0} {0:gets|get} better", "{0} {0:mejora|mejoran}"},
-    kGroupWorse{"{0} {0:gets|get} worse", "{0} {0:empeora|empeoran}"},
-    kGroupHarmful{"{0} {0:stays|stay} harmful", "{0} {0:sigue|siguen} causando daño"},
-    kGroupWell{"{0} {0:ends|end} well", "{0} {0:acaba|acaban} bien"};
 constexpr Text kFoldRestarts{"Restarts, also with other discoveries",
                              "Reinicios, también con otros descubrimientos"},
     kFoldTimes{"More about outages and limits", "Más sobre las paradas y los límites"},
@@ -40,6 +38,16 @@ constexpr Text kTestedOn{"Tested: {}.", "Probado: {}."}, kAssumedList{" Assumed:
     kMoreInDetails{"More: --details{}, or a page with --out DIR.",
                    "Más información: --details{}, o una página con --out DIR."},
     kWithFurther{" ({})", " ({})"},
+    kStudyDetails{"{}: --details. As a page: --out DIR", "{}: --details. Como página: --out DIR"},
+    kStepsAndRisks{"The settings, their steps and {0} more {0:risk|risks}",
+                   "Los ajustes, sus pasos y {0} {0:riesgo|riesgos} más"},
+    kOnlySteps{"The settings and their steps", "Los ajustes y sus pasos"},
+    kOnlyFigures{"All figures and risks", "Todas las cifras y los riesgos"},
+    kFaultRates{"{0} fault {0:rate|rates}", "{0} {0:frecuencia|frecuencias} de fallos"},
+    kStoredReview{
+        "These results have only the runs of your settings. For changes and random cuts, review the files again.",
+        "Estos resultados solo tienen las ejecuciones de sus ajustes. Para los cambios y los cortes al azar, vuelva a revisar los archivos."},
+    kReviewFailed{"The review of the files did not pass.", "Los archivos no superaron la revisión."},
     kNoHunt{
         "A review of a settings file also tries random cuts, which may still split this cluster.",
         "La revisión de un archivo de ajustes prueba además cortes al azar, que aún pueden dividir el clúster."},
@@ -121,6 +129,8 @@ class PageMaker {
     page_.kind = words_(kAdviceKind);
     page_.title = study_.title.in(page_.language);
     page_.fields = fields_of(study_, words_, page_.language);
+    page_.study = study_view(advice_, page_.language);
+    page_.is_study = !present_ && !page_.study.method.empty();
     const AnswerRows answer = add_answer(advice_, present_, review_, page_);
     if (answer.shown) page_.watch = command_for(program_ + " gui", *answer.shown, advice_, prepared_);
     for (const RowIndex row : answer.remedies)
@@ -128,16 +138,34 @@ class PageMaker {
     if (present_)
       page_.cases = costs_json(advice_, answer.change.value_or(RowChange{*present_, *present_}), page_.costs,
                                prepared_, page_.language);
-    add_alternatives();
+    if (page_.is_study) add_compared_columns();
+    else add_alternatives();
     add_bars({words_(kPauseQuestion), words_(kPauseCauses)}, Demand::pause);
     add_bars({words_(kCutQuestion), words_(kCutCauses)}, Demand::cut);
-    add_matrix();
+    if (page_.is_study) add_study_matrix(advice_, columns_, {prepared_, program_}, page_);
+    else add_change_matrix(advice_, columns_, {prepared_, program_}, page_);
+    if (study_.are_files_safe)
+      page_.leads.push_back(
+          as_paragraph({*study_.are_files_safe ? "" : words_(kReviewFailed), words_(kStoredReview)}));
     add_closing();
     return std::move(page_);
   }
 
  private:
   bool differs() const { return present_ && *present_ != advice_.focus; }
+
+  void add_compared_columns() {
+    constexpr std::size_t kMostCompared = 6;
+    columns_.resize(1);
+    page_.columns = {{focus_.candidate.strategy, ""}};
+    for (const StudyTable::Row& row : page_.study.main_table().rows)
+      if (row.is_chosen) {
+        page_.columns.front().role = row.name;
+      } else if (columns_.size() < kMostCompared) {
+        columns_.push_back(row.index);
+        page_.columns.push_back({row.name, ""});
+      }
+  }
 
   void add_alternatives() {
     constexpr std::size_t kMostColumns = 5;
@@ -155,10 +183,11 @@ class PageMaker {
     columns_.resize(std::min(columns_.size(), kMostColumns));
     for (const RowIndex r : columns_) {
       const Candidate& candidate = advice_.rows[r].candidate;
-      const Text& role = r == present_                              ? kYours
-                         : r != advice_.focus                       ? kAlternativeRole
-                         : focus_.passes() && focus_.missed.empty() ? kRecommendedRole
-                                                                    : kClosestRole;
+      const Text& role = r == present_                                               ? kYours
+                         : r != advice_.focus && differs() && candidate.is_variation ? kFurtherRole
+                         : r != advice_.focus                                        ? kAlternativeRole
+                         : focus_.passes() && focus_.missed.empty()                  ? kRecommendedRole
+                                                                                     : kClosestRole;
       const bool is_main = page_.columns.size() < page_.main_columns;
       page_.columns.push_back(
           {words_(role),
@@ -211,51 +240,10 @@ class PageMaker {
     if (last > 0) page_.limits.push_back(std::move(bars));
   }
 
-  void add_group(const Text& title, const std::vector<FaultIndex>& faults, bool is_folded) {
-    if (faults.empty()) return;
-    page_.matrix.push_back({words_(title, faults.size()), is_folded});
-    for (const FaultIndex f : faults) {
-      Page::MatrixRow row{words_.title(f)};
-      for (const RowIndex r : columns_) {
-        const Cell& cell = advice_.rows[r].cells[f];
-        if (!cell.worst) {
-          row.cells.push_back({.ending = words_(kNotRun)});
-          continue;
-        }
-        const FurtherRun source = source_of(*cell.worst, advice_, prepared_);
-        const std::string& path = prepared_.plan.scenarios[source.trial.index()].path;
-        row.cells.push_back({rank_of(cell.ending()), words_.ending(*cell.worst), words_.count(cell),
-                             command_for(program_ + " run", path, source.overrides), path, source.overrides});
-      }
-      page_.matrix.back().rows.push_back(std::move(row));
-    }
-  }
-
-  /// The table of a change says the same in fewer rows, so it folds all groups.
-  void add_matrix() {
-    const std::vector<Comparison> cases = compare(advice_.rows[columns_.front()], focus_, study_);
-    std::vector<FaultIndex> better, worse, harmful, well;
-    for (const FaultIndex f : study_.faults.ids()) {
-      if (study_.faults[f].is_aside || !focus_.cells[f].worst || !concerns(study_.faults[f], focus_, study_))
-        continue;
-      Trend trend = Trend::same;
-      for (const Comparison& one : cases)
-        if (one.of.fault == f) trend = std::max(trend, one.trend());
-      if (trend != Trend::same) (trend == Trend::better ? better : worse).push_back(f);
-      else (focus_.cells[f].ending() >= Ending::degraded ? harmful : well).push_back(f);
-    }
-    std::ranges::stable_sort(harmful, std::greater{}, [&](FaultIndex f) { return focus_.cells[f].ending(); });
-    const auto is_folded = [&] { return !page_.costs.empty() || !page_.matrix.empty(); };
-    add_group(kGroupBetter, better, is_folded());
-    add_group(kGroupWorse, worse, is_folded());
-    add_group(kGroupHarmful, harmful, is_folded());
-    add_group(kGroupWell, well, is_folded());
-  }
-
   void add_closing() {
     std::vector<std::string> minutes, assumptions, method = words_.assumed();
     for (std::size_t c = 0; c < columns_.size(); ++c)
-      if (const Assessment& row = advice_.rows[columns_[c]]; row.has_cost)
+      if (const Assessment& row = advice_.rows[columns_[c]]; row.has_cost && !page_.is_study)
         minutes.push_back(fmt::format("{} ({}): {}", page_.columns[c].role, page_.columns[c].setting,
                                       words_.amount(row.minutes_a_year)));
     method.insert(method.begin(), words_.effort());
@@ -268,11 +256,12 @@ class PageMaker {
     page_.folds.insert(page_.folds.begin(),
                        {words_(kFoldTimes),
                         page_.details.empty() ? std::vector<std::string>{} : std::vector{page_.details}});
+    if (page_.is_study) add_study_method(assumptions);
     for (const clusters::ReportField& field : page_.fields)
       if (!field.assumption.empty()) assumptions.push_back(field.assumption);
     // Without a verdict, no rate counts.
     if (!rules_of(study_).has_resolver) page_.folds = {{words_(kFoldUntested), words_.not_tested()}};
-    if (present_ && !advice_.is_review()) page_.closing.push_back(words_(kNoHunt));
+    if (present_ && !advice_.is_review() && !study_.are_files_safe) page_.closing.push_back(words_(kNoHunt));
     const std::size_t further = page_.further_risks.size();
     if (!advice_.is_searched && page_.risks.size() + further > 0)
       page_.closing.push_back(words_(kUnconfirmed));
@@ -282,6 +271,19 @@ class PageMaker {
         words_(kUntestedList, terms_.untested));
     page_.more =
         words_(kMoreInDetails, further == 0 ? "" : words_(kWithFurther, words_(kFurtherRisks, further)));
+    if (page_.is_study)
+      page_.more = words_(kStudyDetails, page_.fix.lines.empty() ? words_(kOnlyFigures)
+                                         : further == 0          ? words_(kOnlySteps)
+                                                                 : words_(kStepsAndRisks, further));
+  }
+
+  void add_study_method(std::vector<std::string>& assumptions) {
+    page_.closing.push_back(page_.study.method);
+    page_.folds.back().items.insert(page_.folds.back().items.begin(), page_.study.method);
+    const auto rates = std::ranges::count_if(
+        study_.faults, [](const Fault& fault) { return fault.per_year > 0 && !fault.has_own_rate; });
+    if (rates > 0)
+      assumptions.push_back(study_.names.noted(say(kFaultRates, rates), Field::rates).in(page_.language));
   }
 
   const Advice& advice_;
@@ -306,8 +308,17 @@ std::string Page::verdict_text() const {
   return text;
 }
 
+std::vector<std::pair<std::string, std::string>> Page::reasons() const {
+  std::vector<std::pair<std::string, std::string>> all;
+  if (is_study && !study.why.empty()) all.emplace_back(kWhyLabel.in(language), study.why);
+  if (is_study && !study.price.empty()) all.emplace_back(kPriceLabel.in(language), study.price);
+  return all;
+}
+
 std::vector<std::string> Page::paragraphs() const {
-  std::vector<std::string> all = leads;
+  std::vector<std::string> all;
+  for (const auto& [label, text] : reasons()) all.push_back(fmt::format("{} {}", label, text));
+  all.append_range(leads);
   all.push_back(summary);
   return all;
 }
@@ -321,7 +332,10 @@ std::vector<Page::Option> Page::options() const {
 
 Page page_of(const Advice& advice, const batch::Prepared& prepared, const std::string& program,
              Language language, const ReviewContext& review) {
-  return PageMaker(advice, prepared, program, language, review).make();
+  ReviewContext context = review;
+  // The files can fail for a reason that no stored run shows.
+  context.is_unsure = review.is_unsure || advice.study.are_files_safe == false;
+  return PageMaker(advice, prepared, program, language, context).make();
 }
 
 }  // namespace netsplit::advice

@@ -1,13 +1,15 @@
 #pragma once
-// The answer of `compare --nodes` or `review` as a value, in one language. It has no markup. A terminal, a
+// The answer of `review` as a value, in one language. It has no markup. A terminal, a
 // file of HTML and a window each lay it out.
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/clusters/advice/comparison.hpp"
+#include "sim/clusters/advice/page/study.hpp"
 #include "sim/clusters/advice/risks.hpp"
 #include "sim/clusters/report_page.hpp"
 
@@ -82,10 +84,14 @@ struct Page {
     Overrides overrides{};
     /// The address of a page that plays it. May be empty.
     std::string link{};
+    /// Only in a study: the share of the fault's occurrences that end with each bad rank.
+    std::map<Rank, double, std::greater<>> shares{};
   };
   struct MatrixRow {
     std::string title;
     std::vector<MatrixCell> cells{};
+    /// Only in a study: how often the fault happens in a year, and the runs of each cell.
+    std::vector<std::string> figures{};
   };
   struct MatrixGroup {
     std::string title;
@@ -100,6 +106,10 @@ struct Page {
   Language language = Language::english;
   std::string kind{}, title{};
   std::vector<Span> verdict{};
+  StudyView study{};
+  /// The user's settings are not known, so the comparison is the answer. The lines and their steps are
+  /// details.
+  bool is_study = false;
   /// The paragraphs before the lines to paste.
   std::vector<std::string> leads{};
   /// The times and limits of the settings, and the further figures for the details.
@@ -119,6 +129,7 @@ struct Page {
   std::size_t main_columns = 0;
   std::vector<Bars> limits{};
   std::vector<MatrixGroup> matrix{};
+  std::string matrix_title{}, matrix_about{};
   std::vector<Fold> folds{};
   /// Short paragraphs for the end of the text.
   std::vector<std::string> closing{};
@@ -130,7 +141,9 @@ struct Page {
   std::vector<Fix> remedy_fixes{};
 
   std::string verdict_text() const;
-  /// The leads and the summary.
+  /// Why the winner of a study wins, and its price. Each is a label and its sentences.
+  std::vector<std::pair<std::string, std::string>> reasons() const;
+  /// The reasons, the leads and the summary.
   std::vector<std::string> paragraphs() const;
   /// The remedies, and then the other rejected settings.
   std::vector<Option> options() const;
@@ -142,9 +155,7 @@ inline constexpr Text kCostsTitle{"What the change does", "Qué efecto tiene el 
     kMoreRows{"{} more", "{} más"}, kStillWrong{"What can still go wrong", "Qué puede fallar todavía"},
     kOtherSettings{"What other settings cost", "Qué cuestan otros ajustes"},
     kFurtherRisks{"{0} further {0:risk|risks}", "{0} {0:riesgo|riesgos} más"},
-    kCopyLines{"Copy the lines", "Copiar las líneas"},
-    kSideBySide{"{0} {0:fault|faults}, side by side", "{0} {0:fallo|fallos}, en paralelo"},
-    kToApply{"To apply {}", "Para aplicar {}"},
+    kCopyLines{"Copy the lines", "Copiar las líneas"}, kToApply{"To apply {}", "Para aplicar {}"},
     kWatchYours{"To watch your settings fail:", "Para ver cómo fallan sus ajustes:"};
 
 /// What a review knows beyond its runs.

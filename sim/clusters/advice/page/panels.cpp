@@ -61,7 +61,6 @@ Json matrix_cell_json(const Page::MatrixCell& cell, bool is_main) {
 void add_matrix_panels(const Page& page, Json& report) {
   Json open;
   for (const Page::Column& column : page.columns) open["columns"].push(column_heading(column));
-  std::size_t faults = 0;
   for (const Page::MatrixGroup& group : page.matrix) {
     Json folded{{"title", group.title}, {"columns", open["columns"]}};
     Json& rows = (group.is_folded ? folded : open)["rows"];
@@ -72,11 +71,10 @@ void add_matrix_panels(const Page& page, Json& report) {
         line["cells"].push(matrix_cell_json(row.cells[c], c < page.main_columns));
       rows.push(line);
     }
-    faults += group.rows.size();
     if (group.is_folded) report["folds"].push(folded);
   }
   if (open.find("rows") != nullptr)
-    report["cards"].push(Json::array().push(open.add("title", format(page.language, kSideBySide, faults))));
+    report["cards"].push(Json::array().push(open.add("title", page.matrix_title)));
 }
 
 }  // namespace
@@ -89,6 +87,8 @@ Json to_json(const Page& page) {
     report["folds"].push(
         risks_panel(format(page.language, kFurtherRisks, page.further_risks.size()), page.further_risks));
   if (!page.costs.empty()) report["cards"].push(Json::array().push(costs_panel(page.costs, page.language)));
+  for (const StudyTable* table : {&page.study.strategies, &page.study.timeouts})
+    if (!table->rows.empty()) report["cards"].push(Json::array().push(study_panel(*table, page.language)));
   report["cards"].push(first);
   if (!page.fix.lines.empty()) {
     Json steps{{"title", page.fix.steps_heading}};

@@ -34,21 +34,28 @@ class PageText {
 
   std::string text(bool is_whole) const {
     std::string opening = paragraph(page_.verdict_text(), Ink::bold), closing;
+    for (const auto& [label, text] : page_.reasons()) opening += paragraph(fmt::format("{} {}", label, text));
     for (const std::string& lead : page_.leads) opening += paragraph(lead);
     for (const std::string& text : page_.closing) closing += paragraph(text);
+    const bool is_brief = page_.is_study && !is_whole;
+    std::vector<Page::Danger> main = page_.risks;
+    if (is_brief)
+      for (Page::Danger& danger : main) danger.remedy.clear();
     std::vector<std::string> blocks{
         opening, costs_text(page_.costs, is_whole, page_.language),
-        paragraph(page_.summary) + risks(format(page_.language, kStillWrong), page_.risks)};
+        page_.is_study || is_whole ? study_text(page_.study, page_.language) : "",
+        paragraph(page_.summary) + risks(format(page_.language, kStillWrong), main)};
     // The price of a change comes before its steps.
-    blocks.insert(page_.costs.empty() ? blocks.begin() + 1 : blocks.end(),
-                  lines(page_.fix) + steps(page_.fix));
+    if (!is_brief)
+      blocks.insert(page_.costs.empty() && !page_.is_study ? blocks.begin() + 1 : blocks.end(),
+                    lines(page_.fix) + steps(page_.fix));
     if (is_whole) {
       blocks.insert(blocks.end(), {risks(format(page_.language, kFurtherRisks, page_.further_risks.size()),
                                          page_.further_risks),
                                    paragraph(page_.details), options()});
       for (const Page::Fix& fix : page_.remedy_fixes) blocks.push_back(lines(fix) + steps(fix));
     }
-    blocks.push_back(closing + (is_whole ? command() : paragraph(page_.more)));
+    blocks.push_back(closing + (is_whole ? command() : (is_brief ? "\n" : "") + paragraph(page_.more)));
     std::erase(blocks, "");
     return fmt::to_string(fmt::join(blocks, "\n"));
   }

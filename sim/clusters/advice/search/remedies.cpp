@@ -175,7 +175,11 @@ bool find_remedies(RunCache& cache, RowIndex row) {
 
 bool find_price(RunCache& cache, RowIndex from, RowIndex to) {
   const FaultList faults = cache.faults_that([](const Fault& fault) { return !fault.is_aside; });
-  if (!cache.need(to, faults, 1)) return false;
+  // One seed shows whether a lost disk costs writes.
+  const FaultList aside =
+      cache.faults_that([](const Fault& fault) { return fault.is_aside && has_price(fault); });
+  const bool has_before = cache.need(from, aside, 1), has_after = cache.need(to, aside, 1);
+  if (!cache.need(to, faults, 1) || !has_before || !has_after) return false;
   const auto settle = [&](FaultIndex f) {
     const auto varies = [&](RowIndex row) { return cache.row(row).cells[f].varies; };
     if (!has_worse_run(cache, from, to, f) && !varies(from)) return true;
@@ -187,8 +191,8 @@ bool find_price(RunCache& cache, RowIndex from, RowIndex to) {
     const TrialIndex first = cache.trials_of(f).front();
     const std::size_t seeds = std::max({cache.runs(from, first).size(), cache.runs(to, first).size(),
                                         cache.seeds_for(kVaryingRuns, cache.trials_of(f).size())});
-    const bool has_before = cache.need(from, {f}, seeds);
-    return cache.need(to, {f}, seeds) && has_before;
+    const bool has_former = cache.need(from, {f}, seeds);
+    return cache.need(to, {f}, seeds) && has_former;
   };
   return std::ranges::count_if(faults, settle) == std::ssize(faults);
 }

@@ -33,7 +33,9 @@ RunCache::RunCache(Study study, const batch::Prepared& prepared, const Registry&
     calm_starts_.push_back(starts.emplace(std::move(start), starts.size()).first->second);
     trials_[advice_.study.trials[t].fault].push_back(t);
     for (const RowIndex r : grid.ids()) {
+      // find() counts through the conditions first.
       rows_[r].runs[t] = grid[r][t];
+      std::ranges::stable_sort(rows_[r].runs[t], {}, &Outcome::seed);
       for (RunKey key = key_of(r, t); key.seed < seeds(); ++key.seed) results_[key] = grid[r][t][key.seed];
     }
   }
@@ -181,22 +183,22 @@ std::uint64_t RunCache::number_run(const RunKey& key, RowIndex row) {
   return prepared_.rows() + advice_.further.size() - 1;
 }
 
-std::vector<RunCache::Family> RunCache::take_missing(bool keeps_rows) {
+std::vector<RunCache::Family> RunCache::take_missing(bool are_whole) {
   std::vector<Family> families;
   for (const auto& [key, row] : std::exchange(missing_, {})) {
     const std::uint64_t run = number_run(key, row);
-    const bool is_kept = keeps_rows && run < prepared_.rows();
+    const bool is_whole = are_whole && run < prepared_.rows();
     RunKey before = families.empty() ? key : families.back().back().key;
     before.sets = key.sets;
-    if (families.empty() || before != key || is_kept || families.back().back().is_kept)
+    if (families.empty() || before != key || is_whole || families.back().back().is_whole)
       families.emplace_back();
-    families.back().push_back({key, run, is_kept});
+    families.back().push_back({key, run, is_whole});
   }
   return families;
 }
 
-std::vector<RunOrder> RunCache::orders(bool keeps_rows, unsigned workers) {
-  const std::vector<Family> families = take_missing(keeps_rows);
+std::vector<RunOrder> RunCache::orders(bool are_whole, unsigned workers) {
+  const std::vector<Family> families = take_missing(are_whole);
   const std::size_t most_trials = std::clamp<std::size_t>(
       families.size() / (kOrdersPerWorker * std::max(workers, 1U)), 1, kMostTrialsInOrder);
   std::vector<RunOrder> orders;
@@ -205,7 +207,7 @@ std::vector<RunOrder> RunCache::orders(bool keeps_rows, unsigned workers) {
   std::map<std::tuple<std::size_t, std::size_t, std::vector<std::vector<std::string>>>, std::size_t> open;
   for (const Family& family : families) {
     const RunKey& key = family.front().key;
-    TrialOrder trial{key.trial, {}, family.front().is_kept};
+    TrialOrder trial{key.trial, {}, family.front().is_whole};
     for (const Ordered& one : family)
       trial.settings.push_back(source_of({.run = one.run}, advice_, prepared_).overrides.sets);
     auto calm_settings = trial.settings;
@@ -244,7 +246,7 @@ void RunCache::take(std::size_t order, const RunResult& result) {
         subject_of(study().system)
             .outcome({endings_.read(value_at), value}, study().trials[ordered.key.trial], study());
     outcome.run = ordered.run;
-    if (ordered.is_kept) plan_rows_.emplace_back(result.rows[s]).id = ordered.run;
+    outcome.seed = ordered.key.seed;
   }
 }
 

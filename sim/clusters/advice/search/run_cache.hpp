@@ -54,12 +54,11 @@ class RunCache {
   /// Grows whenever a row gets runs.
   std::uint64_t revision() const { return revision_; }
 
-  /// Hands out the missing runs. `keeps_rows`: those of the plan are whole and unshared, and go into
-  /// plan_rows(). Runs with one calm start share an order, as far as `workers` then still have enough orders.
-  std::vector<RunOrder> orders(bool keeps_rows, unsigned workers);
+  /// Hands out the missing runs. `are_whole`: those of the plan are whole and unshared.
+  /// Runs with one calm start share an order, as far as `workers` then still have enough orders.
+  std::vector<RunOrder> orders(bool are_whole, unsigned workers);
   /// `order` is a position in the last orders(). Requires rows that have finished.
   void take(std::size_t order, const RunResult& result);
-  const std::vector<batch::Row>& plan_rows() const { return plan_rows_; }
 
  private:
   /// Rows whose settings differ only in ways that do not affect a trial have the same key for it.
@@ -81,13 +80,13 @@ class RunCache {
     RunKey key;
     /// As in Outcome.
     std::uint64_t run = 0;
-    bool is_kept = false;
+    bool is_whole = false;
   };
 
   /// The runs of one TrialOrder.
   using Family = std::vector<Ordered>;
 
-  std::vector<Family> take_missing(bool keeps_rows);
+  std::vector<Family> take_missing(bool are_whole);
   std::size_t conditions(RowIndex row) const;
   std::vector<std::string> sets_of(const config::Parameters& settings, TrialIndex trial) const;
   RunKey key_of(RowIndex row, TrialIndex trial);
@@ -110,7 +109,6 @@ class RunCache {
   /// With the first row that has asked for each.
   std::map<RunKey, RowIndex> missing_;
   std::vector<std::vector<Ordered>> ordered_;
-  std::vector<batch::Row> plan_rows_;
   std::uint64_t revision_ = 0;
 };
 

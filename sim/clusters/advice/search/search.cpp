@@ -17,21 +17,9 @@ bool all_done(const std::vector<Index>& items, Ask ask) {
   return std::ranges::count_if(items, ask) == std::ssize(items);
 }
 
-/// If only the doubt about its mean keeps a cheaper finalist from winning: the faults that cause this doubt.
-FaultList uncertain_faults(const Advice& advice, const std::vector<RowIndex>& finalists) {
-  constexpr double kCheaper = 0.9, kNotableError = 0.02;
-  const Assessment &leader = advice.rows[advice.focus],
-                   &rival = advice.rows[std::ranges::min(
-                       finalists, {}, [&](RowIndex r) { return advice.rows[r].minutes_a_year; })];
-  const double notable_seconds = kNotableError * 60 * leader.minutes_a_year;
-  if (rival.minutes_a_year >= kCheaper * leader.minutes_a_year) return {};
-  FaultList faults;
-  for (const FaultIndex f : leader.cells.ids())
-    if (const double rate = advice.study.faults[f].per_year;
-        rate * rate * (leader.cells[f].variance + rival.cells[f].variance) >
-        notable_seconds * notable_seconds)
-      faults.push_back(f);
-  return faults;
+std::vector<RowIndex> joined_rows(std::vector<RowIndex> rows, const std::vector<RowIndex>& more) {
+  rows.append_range(more);
+  return rows;
 }
 
 }  // namespace
@@ -41,7 +29,6 @@ Search::Search(Study study, const batch::Prepared& prepared, const Registry& reg
     : prepared_(prepared),
       registry_(registry),
       cache_(std::move(study), prepared, registry, options.grid),
-      keeps_rows_(options.keeps_rows),
       is_exhaustive_(options.is_exhaustive),
       only_compares_(options.only_compares),
       gate_(cache_.faults_that([&](const Fault& fault) {
@@ -68,7 +55,7 @@ Search::Search(Study study, const batch::Prepared& prepared, const Registry& reg
 
 std::vector<RunOrder> Search::next(unsigned workers) {
   while (stage_ != Stage::done)
-    if (!advance()) return cache_.orders(keeps_rows_, workers);
+    if (!advance()) return cache_.orders(is_exhaustive_, workers);
   return {};
 }
 
@@ -81,7 +68,14 @@ void Search::choose(RowIndex row) {
 /// A stage is over when it has all its runs, and a further pass has asked for none.
 bool Search::advance() {
   const std::uint64_t revision = cache_.revision();
-  const auto examine_all = [&] { return all_done(described(), [&](RowIndex row) { return examine(row); }); };
+  const auto examine_all = [&] {
+    const bool has_described = all_done(described(), [&](RowIndex row) { return examine(row); });
+    // The table of timeouts has the safe pause of each.
+    return (cache_.advice().is_review() ||
+            all_done(same_strategy(cache_.advice()),
+                     [&](RowIndex row) { return find_doubling(cache_, row); })) &&
+           has_described;
+  };
   if (stage_ == Stage::full_stop && !time_full_stop()) return false;
   if (stage_ == Stage::own && only_compares_) return compare_with_change();
   if (stage_ == Stage::own && !run_own_settings()) return false;
@@ -129,6 +123,12 @@ std::vector<RowIndex> Search::contenders() {
   return advice.is_review() ? std::vector{advice.focus} : shortlist(advice);
 }
 
+std::vector<RowIndex> Search::compared() {
+  const Advice& advice = cache_.advice();
+  return advice.is_review() ? std::vector<RowIndex>{}
+                            : joined_rows(same_strategy(advice), other_strategies(advice));
+}
+
 /// The contenders that more seeds could make the winner.
 std::vector<RowIndex> Search::finalists() {
   // A row with more changes must save 10 %, and one with fewer may cost more. The rest is room for chance.
@@ -149,18 +149,19 @@ std::vector<RowIndex> Search::finalists() {
 bool Search::rank() {
   Advice& advice = cache_.advice();
   advice.focus = chosen_.value_or(leading_row(advice));
-  std::vector<RowIndex> all, shown = contenders(), passing = contenders();
+  std::vector<RowIndex> all, passing = contenders();
   for (const RowIndex r : advice.rows.ids())
     if (!advice.rows[r].candidate.is_variation) all.push_back(r);
-  if (!advice.is_review()) std::ranges::copy(matrix_columns(advice), std::back_inserter(shown));
   std::erase_if(passing, [&](RowIndex r) { return !advice.rows[r].passes(); });
+  // Strategies share a run only if they order it together.
+  const std::vector<RowIndex> tables = compared();
   const std::tuple<std::vector<RowIndex>, FaultList, std::size_t> steps[] = {
       {all, counted_, is_exhaustive_ ? cache_.seeds() : 0},
       {advice.is_review() ? contenders() : all, gate_, 1},
-      {shown, priced_, 1},
-      {passing, counted_, 1},
-      {finalists(), priced_, cache_.seeds()},
-      {finalists(), uncertain_faults(advice, finalists()), 4 * cache_.seeds()},
+      {joined_rows(contenders(), tables), priced_, 1},
+      {joined_rows(passing, tables), counted_, 1},
+      {joined_rows(finalists(), tables), priced_, cache_.seeds()},
+      {tables, cache_.study().faults.ids(), cache_.seeds()},
       {{advice.focus}, counted_, cache_.seeds()}};
   const std::uint64_t revision = cache_.revision();
   for (const auto& step : steps) {
@@ -205,7 +206,8 @@ std::vector<RowIndex> Search::described() {
 bool Search::examine(RowIndex row) {
   const FaultList aside = cache_.faults_that([](const Fault& fault) { return fault.is_aside; });
   if (!cache_.need(row, counted_, cache_.seeds()) ||
-      (row == cache_.advice().focus && !cache_.need(row, aside, 1)))
+      (row == cache_.advice().focus &&
+       !cache_.need(row, aside, cache_.advice().is_review() ? 1 : cache_.seeds())))
     return false;
   const auto deepen = [&](FaultIndex f) {
     const bool has_goal = cache_.study().goal.contains(Demand::failover);
@@ -275,7 +277,13 @@ void Search::finish() {
     INVARIANT(remedy.by != remedy.of && advice.rows[remedy.by].cells[remedy.fault].worst,
               "a remedy is another setting, and has met its fault");
   advice.finding = finding_of(advice);
-  if (advice.is_review() || !advice.is_recommended()) return;
+  if (advice.is_review()) return;
+  if (advice.focus != ranked_.focus) advice.unrepaired = ranked_.focus;
+  for (const RowIndex r : compared())
+    for (const FaultIndex f : advice.study.faults.ids())
+      INVARIANT(advice.rows[r].cells[f].equal.count == advice.rows[advice.focus].cells[f].equal.count,
+                "rows that are compared have the same runs");
+  if (!advice.is_recommended()) return;
   apply_rule(ranked_);
   advice.wins = ranked_.wins;
   advice.wins.resize(advice.rows.size());

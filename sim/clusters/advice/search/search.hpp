@@ -9,9 +9,7 @@ namespace netsplit::advice {
 struct SearchOptions {
   /// All runs of the plan, if a batch has made them.
   GridRuns grid{};
-  /// Runs of the plan are whole, and are kept for its tables.
-  bool keeps_rows = false;
-  /// Every competing row runs all faults with all seeds of the plan.
+  /// Every competing row runs all faults with all seeds of the plan. These runs are whole and unshared.
   bool is_exhaustive = false;
   /// A review judges the plan's only setting.
   Purpose purpose = Purpose::choose;
@@ -44,7 +42,6 @@ class Search {
   const Advice& advice() { return cache_.advice(); }
   /// In a review: the advice when the user's settings had met each fault once. Empty until then.
   const std::optional<Advice>& first_advice() const { return first_; }
-  const std::vector<batch::Row>& plan_rows() const { return cache_.plan_rows(); }
 
  private:
   enum class Stage : std::uint8_t { full_stop, own, rank, examine, remedies, done };
@@ -62,6 +59,8 @@ class Search {
 
   std::vector<RowIndex> contenders();
   std::vector<RowIndex> finalists();
+  /// The rows that the tables of the answer compare. Empty in a review.
+  std::vector<RowIndex> compared();
   /// The rows that the answer describes in full.
   std::vector<RowIndex> described();
   void finish();
@@ -69,13 +68,12 @@ class Search {
   const batch::Prepared& prepared_;
   const Registry& registry_;
   RunCache cache_;
-  bool keeps_rows_, is_exhaustive_, only_compares_;
+  bool is_exhaustive_, only_compares_;
   /// The faults that reject most settings, those that the cost needs, and all that can be a risk.
   FaultList gate_, priced_, counted_;
   Stage stage_ = Stage::full_stop;
   std::optional<RowIndex> chosen_;
-  /// The advice when the winner was chosen. Later runs favour the winner's faults, so they do not count for
-  /// the cost.
+  /// The advice when the winner was chosen.
   Advice ranked_;
   std::optional<Advice> first_;
 };

@@ -21,6 +21,9 @@ constexpr Text kOtherServers{
     "el archivo indica {0} {0:servidor|servidores}, pero las ejecuciones tienen {1}"},
     kOtherArbiters{"the file gives {0} {0:arbiter|arbiters}, but the runs have {1}",
                    "el archivo indica {0} {0:árbitro|árbitros}, pero las ejecuciones tienen {1}"},
+    kPlannedArbiters{
+        "This review is about the {0} arbiters that you have given, although {2} shows only {1}. ",
+        "Esta revisión trata de los {0} árbitros que ha indicado, aunque {2} solo muestra {1}. "},
     kCountedArbiters{"There {0:is|are} {0} {0:arbiter|arbiters}, as in {1}.",
                      "Hay {0} {0:árbitro|árbitros}, como indica {1}."};
 constexpr Text kHostsByAddress{
@@ -126,10 +129,12 @@ class LayoutFitter {
       return settings_.assumed.push_back(
           say(kCountedArbiters, count.number, config::place_text(count.source.origin)));
     }
-    // Patroni learns the other members of etcd from those in its file.
-    const bool may_be_more = settings_.product.family == config::Family::patroni;
-    if (count.number > in_runs || (count.number < in_runs && !may_be_more))
+    // Patroni learns the other members of etcd from those in its file. A further sentinel is a planned one.
+    if (count.number > in_runs)
       contradict(count, say(kOtherArbiters, count.number, in_runs), Field::arbiter_zones);
+    else if (count.number < in_runs && settings_.product.family != config::Family::patroni)
+      settings_.planned =
+          say(kPlannedArbiters, in_runs, count.number, config::place_text(count.source.origin));
   }
 
   /// Forgets these processes of the layout, and says so if some of them shared a host.

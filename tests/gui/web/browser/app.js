@@ -194,7 +194,7 @@ async function main() {
     conf: { files: [dropped(conf)], flags: { nodes: "3" }, native: nativeReport("review", conf, "--nodes", "3") },
     // The steps contain the path as it was given, and a browser knows only the file's name.
     yaml: { files: [dropped(yaml)], flags: { nodes: "2" }, native: nativeReport("review", path.basename(yaml), "--nodes", "2") },
-    five: { flags: { nodes: "5", zones: "" }, native: nativeReport("compare", "--nodes", "5") },
+    five: { flags: { nodes: "5", zones: "" }, native: nativeReport("review", "--nodes", "5") },
     large: { files: [packed("large.log", Buffer.alloc(201e6))] },
     markup: { files: [["<img src=x>.zip", btoa("PK\x03\x04")]] },
   };

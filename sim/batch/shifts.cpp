@@ -1,0 +1,210 @@
+#include "sim/batch/shifts.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cmath>
+#include <ranges>
+
+#include "sim/base/math.hpp"
+#include "sim/base/say.hpp"
+#include "sim/batch/table.hpp"
+
+namespace netsplit::batch {
+namespace {
+
+constexpr double kShiftLevel = 0.05;
+
+std::vector<double> values_by_seed(const Series& series) {
+  return series.by_seed | std::views::values | std::views::transform(&Series::Value::value) |
+         std::ranges::to<std::vector>();
+}
+
+/// Positive if the change from `before` to `after` is one for the worse.
+double worsening(double before, double after, const Column& column) {
+  return column.better == Better::more ? before - after : after - before;
+}
+
+void test_in_pairs(const Series& before, const Series& after, Shift& shift) {
+  const auto optionals = [](const Series& series) {
+    return values_by_seed(series) | std::ranges::to<std::vector<std::optional<double>>>();
+  };
+  const Paired pairs = paired(optionals(after), optionals(before));
+  shift.is_paired = true;
+  shift.difference = pairs.difference;
+  shift.agreeing = pairs.difference.mean < 0 ? pairs.less : pairs.greater;
+  // Two equal differences do not show that there is no spread.
+  const bool is_count =
+      after.column.is_flag || (pairs.difference.half_width == 0 && pairs.difference.count < 3);
+  shift.chance = is_count ? pairs.chance_of_counts() : pairs.chance();
+  const std::uint64_t seed = std::ranges::max(after.by_seed | std::views::keys, {}, [&](std::uint64_t one) {
+    return worsening(before.by_seed.at(one).value, after.by_seed.at(one).value, after.column);
+  });
+  shift.run_before = before.by_seed.at(seed).run;
+  shift.run_after = after.by_seed.at(seed).run;
+}
+
+/// Welch's test.
+void test_apart(const Estimate& before, const Estimate& after, Shift& shift) {
+  shift.difference = {.count = std::min(before.count, after.count), .mean = after.mean - before.mean};
+  if (shift.difference.count < 2) return;
+  const auto variance = [](const Estimate& one) {
+    const double error = one.half_width / student_975(one.count - 1);
+    return error * error;
+  };
+  const double first = variance(before), second = variance(after), sum = first + second;
+  if (sum == 0) {
+    shift.chance = shift.difference.mean != 0 && shift.difference.count > 2 ? 0 : 1;
+    return;
+  }
+  const double spread = first * first / static_cast<double>(before.count - 1) +
+                        second * second / static_cast<double>(after.count - 1);
+  const std::size_t degrees = std::max<std::size_t>(1, static_cast<std::size_t>(sum * sum / spread));
+  shift.difference.half_width = student_975(degrees) * math::sqrt(sum);
+  shift.chance = student_tail(std::fabs(shift.difference.mean) / math::sqrt(sum), degrees);
+}
+
+/// Nothing if a side has no value, or if the measure has not moved.
+std::optional<Shift> shift_between(const Series& before, const Series& after) {
+  const auto first = estimate(values_by_seed(before)), second = estimate(values_by_seed(after));
+  if (!first || !second || first->mean == second->mean) return {};
+  Shift shift{after.column, first->mean, second->mean};
+  shift.is_harm = after.is_harm;
+  shift.is_new_harm = after.is_harm && first->most == 0;
+  const auto worst_run = [](const Series& series) {
+    return std::ranges::max(series.by_seed | std::views::values, {},
+                            [&](const Series::Value& one) { return worsening(0, one.value, series.column); })
+        .run;
+  };
+  shift.run_before = worst_run(before);
+  shift.run_after = worst_run(after);
+  if (std::ranges::equal(before.by_seed | std::views::keys, after.by_seed | std::views::keys))
+    test_in_pairs(before, after, shift);
+  else test_apart(*first, *second, shift);
+  return shift;
+}
+
+/// Holm's method keeps the chance of any false "significant" at kShiftLevel.
+void correct_for_many(std::vector<Change>& changes) {
+  std::vector<Shift*> all;
+  for (Change& change : changes)
+    for (Shift& shift : change.shifts) all.push_back(&shift);
+  std::ranges::stable_sort(all, {}, &Shift::chance);
+  for (std::size_t s = 0;
+       s < all.size() && all[s]->chance * static_cast<double>(all.size() - s) <= kShiftLevel; ++s)
+    all[s]->is_significant = true;
+}
+
+void set_directions(Change& change) {
+  Direction of_harms = Direction::same;
+  for (Shift& shift : change.shifts) {
+    if (!shift.is_significant && !shift.is_new_harm) continue;
+    shift.direction =
+        worsening(shift.before, shift.after, shift.column) > 0 ? Direction::worse : Direction::better;
+    change.direction = std::max(change.direction, shift.direction);
+    if (shift.is_harm) of_harms = std::max(of_harms, shift.direction);
+  }
+  change.has_moved_harm = of_harms != Direction::same;
+  if (change.has_moved_harm) change.direction = of_harms;
+}
+
+/// The time in a state of a protocol only explains a result.
+bool is_result(const Column& column) {
+  return column.better != Better::neutral && !column.meaning.counts_nodes() &&
+         (column.meaning.kind != MeasureKind::state_time || column.meaning.main ||
+          column.meaning.is_outage());
+}
+
+/// The keys of the columns that have a direction, in either batch.
+std::vector<std::string> directed_keys(const StoredBatch& own, const StoredBatch& other,
+                                       const std::string& scenario) {
+  std::vector<std::string> keys;
+  const auto add = [&](const std::string& key) {
+    if (!std::ranges::contains(keys, key)) keys.push_back(key);
+  };
+  for (const StoredBatch* batch : {&own, &other}) {
+    const Prepared& prepared = batch->prepared;
+    const auto found = std::ranges::find(prepared.scenarios, scenario, &ScenarioEntry::name);
+    if (found == prepared.scenarios.end()) continue;
+    for (const Column& column : default_columns(prepared, batch->store,
+                                                static_cast<std::size_t>(found - prepared.scenarios.begin())))
+      if (is_result(column)) add(column.key);
+    for (const MeasureEntry& entry : prepared.measures)
+      if (harm_of(entry) != Harm::none || entry.meaning.kind == MeasureKind::up_in_group) add(entry.name);
+  }
+  for (const MeasureEntry& entry : own.prepared.measures)
+    if (repeats_lost_writes(entry, own.prepared, own.store) &&
+        repeats_lost_writes(entry, other.prepared, other.store))
+      std::erase(keys, entry.name);
+  add("as-stated");
+  return keys;
+}
+
+/// A time that never came has no value, so those runs get a series of their own.
+void add_series(Column column, const std::vector<Reading>& readings, std::size_t configuration,
+                const Prepared& prepared, Examined& subject) {
+  constexpr Text kNeverCame{"{}: never", "{}: nunca"};
+  if (column.meaning.counts_nodes() || column.kind == Column::Kind::as_stated) column.better = Better::more;
+  const auto entry = prepared.measure_by_name.find(column.key);
+  Series values{column, entry != prepared.measure_by_name.end() &&
+                            harm_of(prepared.measures[entry->second]) != Harm::none};
+  Series never{{.key = column.key + " never",
+                .heading = say(kNeverCame, column.heading),
+                .better = Better::less,
+                .is_flag = true}};
+  const auto seeds = static_cast<std::size_t>(prepared.plan.seeds.count());
+  for (std::size_t run = configuration * seeds; run < (configuration + 1) * seeds; ++run) {
+    const Reading& reading = readings[run];
+    if (reading.value) values.by_seed[prepared.seed_of(run)] = {*reading.value, run};
+    if (reading.value || reading.never || reading.already)
+      never.by_seed[prepared.seed_of(run)] = {reading.never ? 1.0 : 0.0, run};
+  }
+  subject.series.push_back(std::move(values));
+  subject.series.push_back(std::move(never));
+}
+
+}  // namespace
+
+std::vector<Change> changes_between(const std::vector<Examined>& before, const std::vector<Examined>& after) {
+  std::vector<Change> changes;
+  for (const Examined& now : after) {
+    const auto then = std::ranges::find(before, now.key, &Examined::key);
+    if (then == before.end()) continue;
+    Change& change = changes.emplace_back(now.key, now.title);
+    for (const Series& series : now.series)
+      if (const auto former = std::ranges::find(then->series, series.column.key,
+                                                [](const Series& one) { return one.column.key; });
+          former != then->series.end())
+        if (auto shift = shift_between(*former, series)) change.shifts.push_back(std::move(*shift));
+  }
+  correct_for_many(changes);
+  std::ranges::for_each(changes, set_directions);
+  return changes;
+}
+
+std::vector<Examined> examined_in(const StoredBatch& own, const StoredBatch& other, Language language) {
+  const Prepared& prepared = own.prepared;
+  const std::size_t each = prepared.configurations_each();
+  const bool has_labels = each > 1 || other.prepared.configurations_each() > 1;
+  std::map<std::string, std::vector<Reading>> readings;
+  std::vector<Examined> subjects;
+  for (std::size_t s = 0; s < prepared.scenarios.size(); ++s) {
+    const std::string& name = prepared.scenarios[s].name;
+    const auto labels = row_labels(prepared, s, language);
+    for (std::size_t c = 0; c < each; ++c) {
+      const std::string title = has_labels ? fmt::format("{}, {}", name, fmt::join(labels[c], " ")) : name;
+      subjects.push_back({title, title});
+    }
+    for (const std::string& key : directed_keys(own, other, name)) {
+      Problems unknown;
+      for (const Column& column : columns_of(key, prepared, unknown)) {
+        if (!readings.contains(key)) readings[key] = read_column(column, prepared, own.store);
+        for (std::size_t c = s * each; c < (s + 1) * each; ++c)
+          add_series(column, readings[key], c, prepared, subjects[c]);
+      }
+    }
+  }
+  return subjects;
+}
+
+}  // namespace netsplit::batch
