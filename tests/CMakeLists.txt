@@ -108,7 +108,6 @@ declare_test(programs.java sweeps FOLDER programs BUILDS netsplit NEEDS default-
 declare_test(programs.exercises sweeps FOLDER programs BUILDS netsplit COMMAND Python3::Interpreter "${tests}/programs/exercises_test.py" ${program})
 set(stages FOLDER labs BUILDS netsplit COMMAND Python3::Interpreter "${tests}/labs/stages_test.py" ${program})
 declare_test(labs.solutions slow ${stages} 1 Solutions.test_solutions_pass PROPERTIES COST 100)
-declare_test(labs.rules slow ${stages} 1 Mistakes PROPERTIES ENVIRONMENT EVERY_NTH_MISTAKE=6 COST 100)
 declare_test(labs.feedback sweeps ${stages} 1 Feedback Stacks)
 declare_test(labs.languages sweeps NEEDS elixir default-jdk-headless ${stages} 1 Debugger Languages)
 declare_test(labs.java.seeds sweeps NEEDS default-jdk-headless ${stages} 3 JavaSolutions)

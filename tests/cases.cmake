@@ -56,7 +56,7 @@ set(cli_slow BUILDS netsplit_families)
 set(run_libraries rt)  # timer_create(), before glibc 2.34
 set(gui_libraries netsplit_gui_model)
 # The group `sweeps` runs the slow cases of these folders.
-set(folders_too_slow_for_ci causes cli clusters gui)
+set(folders_too_slow_for_ci causes cli clusters docs gui)
 # The commands of the documentation write pages and take screenshots.
 set(docs_slow BUILDS netsplit_page)
 if(NETSPLIT_GUI OR NETSPLIT_CONFIGURATIONS)

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 #include <ranges>
+#include <tuple>
 
 #include "sim/base/math.hpp"
 #include "sim/base/say.hpp"
@@ -14,6 +15,10 @@ namespace netsplit::batch {
 namespace {
 
 constexpr double kShiftLevel = 0.05;
+/// Means that are closer count as equal, unless they are harms.
+constexpr double kLeastShift = 0.01;
+/// It is only shown, because nearly each change moves it.
+constexpr std::string_view kUsualCost = "messages.sent";
 
 std::vector<double> values_by_seed(const Series& series) {
   return series.by_seed | std::views::values | std::views::transform(&Series::Value::value) |
@@ -21,7 +26,7 @@ std::vector<double> values_by_seed(const Series& series) {
 }
 
 /// Positive if the change from `before` to `after` is one for the worse.
-double worsening(double before, double after, const Column& column) {
+double loss_between(double before, double after, const Column& column) {
   return column.better == Better::more ? before - after : after - before;
 }
 
@@ -38,7 +43,7 @@ void test_in_pairs(const Series& before, const Series& after, Shift& shift) {
       after.column.is_flag || (pairs.difference.half_width == 0 && pairs.difference.count < 3);
   shift.chance = is_count ? pairs.chance_of_counts() : pairs.chance();
   const std::uint64_t seed = std::ranges::max(after.by_seed | std::views::keys, {}, [&](std::uint64_t one) {
-    return worsening(before.by_seed.at(one).value, after.by_seed.at(one).value, after.column);
+    return loss_between(before.by_seed.at(one).value, after.by_seed.at(one).value, after.column);
   });
   shift.run_before = before.by_seed.at(seed).run;
   shift.run_after = after.by_seed.at(seed).run;
@@ -64,16 +69,30 @@ void test_apart(const Estimate& before, const Estimate& after, Shift& shift) {
   shift.chance = student_tail(std::fabs(shift.difference.mean) / math::sqrt(sum), degrees);
 }
 
+/// Keeps the seeds that `other` has too, unless that leaves less than half of them.
+Series in_pairs_with(const Series& other, const Series& series) {
+  Series shared = series;
+  std::erase_if(shared.by_seed, [&](const auto& entry) { return !other.by_seed.contains(entry.first); });
+  return 2 * shared.by_seed.size() >= std::max(series.by_seed.size(), other.by_seed.size()) ? shared : series;
+}
+
 /// Nothing if a side has no value, or if the measure has not moved.
 std::optional<Shift> shift_between(const Series& before, const Series& after) {
   const auto first = estimate(values_by_seed(before)), second = estimate(values_by_seed(after));
   if (!first || !second || first->mean == second->mean) return {};
   Shift shift{after.column, first->mean, second->mean};
-  shift.is_harm = after.is_harm;
-  shift.is_new_harm = after.is_harm && first->most == 0;
+  const bool is_expectation = after.column.kind == Column::Kind::as_stated;
+  // An expectation that now holds must not excuse a harm that it does not test.
+  shift.gravity = is_expectation && second->mean > first->mean ? Gravity::stop : after.gravity;
+  shift.is_new_harm =
+      after.gravity != Gravity::none && (is_expectation ? first->least == 1 : first->most == 0);
+  if (after.gravity == Gravity::none &&
+      std::fabs(second->mean - first->mean) < kLeastShift * std::fabs(first->mean))
+    return {};
   const auto worst_run = [](const Series& series) {
-    return std::ranges::max(series.by_seed | std::views::values, {},
-                            [&](const Series::Value& one) { return worsening(0, one.value, series.column); })
+    return std::ranges::max(
+               series.by_seed | std::views::values, {},
+               [&](const Series::Value& one) { return loss_between(0, one.value, series.column); })
         .run;
   };
   shift.run_before = worst_run(before);
@@ -96,16 +115,29 @@ void correct_for_many(std::vector<Change>& changes) {
 }
 
 void set_directions(Change& change) {
-  Direction of_harms = Direction::same;
+  Gravity grown = Gravity::none;
   for (Shift& shift : change.shifts) {
+    if (shift.column.better == Better::neutral) continue;
+    const bool is_worse = loss_between(shift.before, shift.after, shift.column) > 0;
+    if (is_worse) grown = std::max(grown, shift.gravity);
+    if (is_worse && shift.gravity != Gravity::none && shift.chance <= kShiftLevel)
+      shift.is_significant = true;
     if (!shift.is_significant && !shift.is_new_harm) continue;
-    shift.direction =
-        worsening(shift.before, shift.after, shift.column) > 0 ? Direction::worse : Direction::better;
-    change.direction = std::max(change.direction, shift.direction);
-    if (shift.is_harm) of_harms = std::max(of_harms, shift.direction);
+    shift.direction = is_worse ? Direction::worse : Direction::better;
+    std::tie(change.gravity, change.direction) =
+        std::max(std::pair(change.gravity, change.direction), std::pair(shift.gravity, shift.direction));
   }
-  change.has_moved_harm = of_harms != Direction::same;
-  if (change.has_moved_harm) change.direction = of_harms;
+  if (change.direction == Direction::better && grown > change.gravity) change.direction = Direction::same;
+}
+
+Gravity gravity_of(const Column& column, const Prepared& prepared) {
+  if (column.kind == Column::Kind::as_stated) return Gravity::violation;
+  const auto entry = prepared.measure_by_name.find(column.key);
+  if (entry == prepared.measure_by_name.end()) return Gravity::none;
+  const Harm harm = harm_of(prepared.measures[entry->second]);
+  return harm == Harm::violation   ? Gravity::violation
+         : harm == Harm::lost_data ? Gravity::lost_data
+                                   : Gravity::none;
 }
 
 /// The time in a state of a protocol only explains a result.
@@ -137,6 +169,7 @@ std::vector<std::string> directed_keys(const StoredBatch& own, const StoredBatch
         repeats_lost_writes(entry, other.prepared, other.store))
       std::erase(keys, entry.name);
   add("as-stated");
+  add(std::string(kUsualCost));
   return keys;
 }
 
@@ -145,9 +178,7 @@ void add_series(Column column, const std::vector<Reading>& readings, std::size_t
                 const Prepared& prepared, Examined& subject) {
   constexpr Text kNeverCame{"{}: never", "{}: nunca"};
   if (column.meaning.counts_nodes() || column.kind == Column::Kind::as_stated) column.better = Better::more;
-  const auto entry = prepared.measure_by_name.find(column.key);
-  Series values{column, entry != prepared.measure_by_name.end() &&
-                            harm_of(prepared.measures[entry->second]) != Harm::none};
+  Series values{column, gravity_of(column, prepared)};
   Series never{{.key = column.key + " never",
                 .heading = say(kNeverCame, column.heading),
                 .better = Better::less,
@@ -175,14 +206,16 @@ std::vector<Change> changes_between(const std::vector<Examined>& before, const s
       if (const auto former = std::ranges::find(then->series, series.column.key,
                                                 [](const Series& one) { return one.column.key; });
           former != then->series.end())
-        if (auto shift = shift_between(*former, series)) change.shifts.push_back(std::move(*shift));
+        if (auto shift = shift_between(in_pairs_with(series, *former), in_pairs_with(*former, series)))
+          change.shifts.push_back(std::move(*shift));
   }
   correct_for_many(changes);
   std::ranges::for_each(changes, set_directions);
   return changes;
 }
 
-std::vector<Examined> examined_in(const StoredBatch& own, const StoredBatch& other, Language language) {
+std::vector<Examined> examined_in(const StoredBatch& own, const StoredBatch& other,
+                                  const std::vector<std::string>& wanted, Language language) {
   const Prepared& prepared = own.prepared;
   const std::size_t each = prepared.configurations_each();
   const bool has_labels = each > 1 || other.prepared.configurations_each() > 1;
@@ -195,9 +228,14 @@ std::vector<Examined> examined_in(const StoredBatch& own, const StoredBatch& oth
       const std::string title = has_labels ? fmt::format("{}, {}", name, fmt::join(labels[c], " ")) : name;
       subjects.push_back({title, title});
     }
-    for (const std::string& key : directed_keys(own, other, name)) {
+    std::vector<std::string> keys = directed_keys(own, other, name);
+    std::erase_if(keys, [&](const std::string& key) { return std::ranges::contains(wanted, key); });
+    keys.insert(keys.begin(), wanted.begin(), wanted.end());
+    for (const std::string& key : keys) {
       Problems unknown;
-      for (const Column& column : columns_of(key, prepared, unknown)) {
+      for (Column& column : columns_of(key, prepared, unknown)) {
+        if (!std::ranges::contains(wanted, key) && key == kUsualCost) column.better = Better::neutral;
+        else if (column.better == Better::neutral) column.better = Better::less;
         if (!readings.contains(key)) readings[key] = read_column(column, prepared, own.store);
         for (std::size_t c = s * each; c < (s + 1) * each; ++c)
           add_series(column, readings[key], c, prepared, subjects[c]);

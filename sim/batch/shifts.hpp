@@ -12,6 +12,9 @@
 
 namespace netsplit::batch {
 
+/// A graver measure decides before the others.
+enum class Gravity : std::uint8_t { none, stop, lost_data, violation };
+
 /// One measure of a subject, by seed.
 struct Series {
   struct Value {
@@ -21,8 +24,8 @@ struct Series {
   };
   /// Its key identifies the measure.
   Column column;
-  /// It must stay 0: a split brain, or lost data.
-  bool is_harm = false;
+  /// Any other than `none` marks a harm, which no run should have.
+  Gravity gravity = Gravity::none;
   std::map<std::uint64_t, Value> by_seed{};
 };
 
@@ -41,18 +44,17 @@ struct Shift {
   double before = 0, after = 0;
   /// After minus before.
   Estimate difference{};
-  /// Both sides have the same seeds. `agreeing` of them have moved like the mean.
+  /// The values come from the seeds that both sides have. `agreeing` of them have moved like the mean.
   bool is_paired = false;
   std::size_t agreeing = 0;
   /// How probable such a difference is between equal sides.
   double chance = 1;
-  /// The test holds after Holm's correction for all shifts.
+  /// The test holds after Holm's correction for all shifts. A harm that has grown needs no correction.
   bool is_significant = false;
-  /// As in Series.
-  bool is_harm = false;
+  Gravity gravity = Gravity::none;
   /// A harm that no run had before. It counts as worse without a test.
   bool is_new_harm = false;
-  /// `same` unless it is significant or a new harm.
+  /// `same` unless it is significant or a new harm, and for a column without a direction.
   Direction direction = Direction::same;
   /// The rows of the two plans that show it best.
   std::uint64_t run_before = 0, run_after = 0;
@@ -60,9 +62,10 @@ struct Shift {
 
 struct Change {
   std::string key, title;
-  /// The worst direction of its harms. If no harm has moved, the worst one of its other shifts.
+  /// The worst direction of the gravest shifts that have moved, and their gravity. It is not `better` if
+  /// a graver harm has grown at all.
   Direction direction = Direction::same;
-  bool has_moved_harm = false;
+  Gravity gravity = Gravity::none;
   /// Only the measures that differ, in the order of the series.
   std::vector<Shift> shifts{};
 };
@@ -77,7 +80,9 @@ struct StoredBatch {
   const Store& store;
 };
 /// Returns a subject for each configuration of `own`, with the measures that tell rows apart in either batch.
-/// If both batches have one setting, a scenario alone is the key.
-std::vector<Examined> examined_in(const StoredBatch& own, const StoredBatch& other, Language language);
+/// If both batches have one setting, a scenario alone is the key. `wanted` are the keys of further columns.
+/// Less of them is better, unless they have a direction.
+std::vector<Examined> examined_in(const StoredBatch& own, const StoredBatch& other,
+                                  const std::vector<std::string>& wanted, Language language);
 
 }  // namespace netsplit::batch

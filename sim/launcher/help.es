@@ -193,6 +193,8 @@ antes que 2 y 2 antes que 1.
 Opciones
   --static                lee los archivos y comprueba cada condición, sin
                           ejecutar nada
+  --seeds A..B            ejecuta cada escenario y variante con todas estas
+                          semillas
   --junit ARCHIVO         escribe los resultados como XML de JUnit, para un
                           servidor de CI
   --strict                una ejecución falla también por un aviso o un fallo
@@ -419,7 +421,7 @@ Otras opciones
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
 
-Las 44 opciones: ./netsplit batch --help --all
+Las 45 opciones: ./netsplit batch --help --all
 
 Ejemplos
   ./netsplit batch scenarios/netsplits/two-halves.json --seeds 1..20 -o two-halves.sqlite
@@ -486,6 +488,8 @@ Describir el clúster
                           datos: 2+1,1+1,0+1
   --lease                 hay un servicio de concesiones fuera de las zonas
   --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
+  --sharding              los miembros usan sharding, y los clientes visitan sus
+                          entidades
   --roles LISTA           con --nodes: los roles, como en core=3,spot=4
   --expendable ROLES      todos los miembros con estos roles pueden irse a la
                           vez
@@ -514,7 +518,7 @@ Indicar su objetivo
 Elegir los fallos
   --splits LISTA          prueba solo estos fallos, como en
                           crash,zone-cut,role-NOMBRE
-  --faults ARCHIVO        su propio catálogo; véase review --print-faults
+  --faults ARCHIVO        sus propios fallos; véase review --print-faults
   --rates ARCHIVO         fallos al año, como en {"crash": 24}
 
 Leer los ajustes de un sistema real
@@ -542,13 +546,14 @@ Ejemplos
       comparar tres plazos
 === compare
 Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara.
-Uso: ./netsplit compare ESCENARIO… | RESULTADOS [opciones]
+Uso: ./netsplit compare ESCENARIO… | RESULTADOS [RESULTADOS] [opciones]
 
 Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide
 primero el daño, y luego sus expectativas, los finales malos y las demás
 columnas (docs/guides/compare.md). RESULTADOS es un archivo de `batch`: sus
-ejecuciones no se repiten. Sin -o no se guardan los resultados. Para los ajustes
-de un clúster real, use `review`.
+ejecuciones no se repiten. Con dos archivos así, se muestra qué ha mejorado y
+qué ha empeorado. Sin -o no se guardan los resultados. Para los ajustes de un
+clúster real, use `review`.
 
 Elegir las ejecuciones
   --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en
@@ -579,7 +584,7 @@ Otras opciones
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
 
-Las 51 opciones: ./netsplit compare --help --all
+Las 29 opciones: ./netsplit compare --help --all
 
 Ejemplos
   ./netsplit compare two-halves --over 'timeout=2s..4s step 1s' --seeds 1..20
@@ -587,17 +592,18 @@ Ejemplos
   ./netsplit compare scenarios/netsplits --seeds 1..5 --cell points
       una matriz de escenarios
 
-Código de salida: 0 comparado, 1 hay una fila sin probar, 2 entrada incorrecta,
-4 falló un protocolo
+Código de salida: 0 comparado, 1 hay una fila sin probar o falla --strict, 2
+entrada incorrecta, 4 falló un protocolo
 === compare --all
 Busca el mejor ajuste: ejecuta cada uno con las mismas semillas y los compara.
-Uso: ./netsplit compare ESCENARIO… | RESULTADOS [opciones]
+Uso: ./netsplit compare ESCENARIO… | RESULTADOS [RESULTADOS] [opciones]
 
 Imprime una recomendación y una tabla que empieza por el mejor ajuste. Decide
 primero el daño, y luego sus expectativas, los finales malos y las demás
 columnas (docs/guides/compare.md). RESULTADOS es un archivo de `batch`: sus
-ejecuciones no se repiten. Sin -o no se guardan los resultados. Para los ajustes
-de un clúster real, use `review`.
+ejecuciones no se repiten. Con dos archivos así, se muestra qué ha mejorado y
+qué ha empeorado. Sin -o no se guardan los resultados. Para los ajustes de un
+clúster real, use `review`.
 
 Elegir las ejecuciones
   --over NOMBRE=VALORES   varía un ajuste (se puede repetir). NOMBRE es como en
@@ -621,55 +627,6 @@ Guardar los resultados
   --renew                 reemplaza el archivo de resultados solo si es de otro
                           plan o de otra versión
 
-Describir el clúster
-  --nodes N               el clúster tiene N miembros, o 2..6
-  --members ARCHIVO       toma los miembros de la respuesta de un nodo a GET
-                          /cluster/members (- es la entrada estándar)
-  --system NOMBRE         postgres, repmgr o redis. Por defecto, pekko, que
-                          también vale para Akka
-  --zones LISTA           las zonas de los miembros: 3, o este,oeste, o
-                          este=3,oeste=2
-  --zone NOMBRE=LISTA     con --members: una zona y sus máquinas (se puede
-                          repetir)
-  --arbiter-zones LISTA   la zona de cada miembro de etcd, centinela o testigo:
-                          este,oeste,tercera
-  --hosts LISTA           los servidores+árbitros de cada máquina de una base de
-                          datos: 2+1,1+1,0+1
-  --lease                 hay un servicio de concesiones fuera de las zonas
-  --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
-  --roles LISTA           con --nodes: los roles, como en core=3,spot=4
-  --expendable ROLES      todos los miembros con estos roles pueden irse a la
-                          vez
-  --discovery TIPO        cómo encuentran los miembros el clúster: bootstrap
-                          (por defecto) o seed-nodes
-  --seed-nodes N          N miembros son nodos semilla
-  --workload TIPO         deployment da direcciones nuevas, y stateful-set las
-                          conserva
-  --surge N               un despliegue añade N miembros. Por defecto, la cuarta
-                          parte
-  --min-ready MOMENTO     un despliegue espera este tiempo tras cada pod listo.
-                          Eso se logra con un hook preStop, o con
-                          minReadySeconds en Kubernetes 1.34 o posterior
-
-Indicar su objetivo
-  --failover MOMENTO      la instancia única o la base de datos debe volver a
-                          funcionar en este tiempo
-  --longest-pause MOMENTO
-                          un miembro debe resistir una pausa así de larga. Si
-                          falta, deben ser seguras las de 25s
-  --longest-cut MOMENTO   todos los miembros deben resistir un corte así de
-                          largo
-  --may-lose MOMENTO      un fallo puede costarle a la base de datos las
-                          escrituras de este tiempo. Por defecto, 0s
-
-Elegir los fallos
-  --splits LISTA          prueba solo estos fallos, como en
-                          crash,zone-cut,role-NOMBRE
-  --faults ARCHIVO        su propio catálogo; véase review --print-faults
-  --rates ARCHIVO         fallos al año, como en {"crash": 24}
-  --print-faults          imprime el catálogo de fallos, sin ejecutar nada
-  --exhaustive            prueba todos los fallos con todos los ajustes
-
 Leer los ajustes de un sistema real
   --config ARCHIVO        usa un application.conf o vm.args (repetible)
   --product NOMBRE        la versión que usa: akka-2.5, otp-24, patroni-3.0
@@ -683,6 +640,8 @@ Otras opciones
   --details               imprime también todas las medidas, sus intervalos, los
                           avisos y el método
   --json                  imprime la respuesta y la tabla como JSON
+  --strict                con dos archivos de resultados: sale con 1 si un fallo
+                          acaba peor
   --minimize MEASURE      indica la fila con el menor valor entre las que
                           cumplen las expectativas
   --columns LISTA         las columnas, separadas por comas: métricas,
@@ -699,14 +658,20 @@ Otras opciones
   --ascii                 imprime solo caracteres ASCII
   -h, --help              imprime esta página
 
+Describir el clúster
+  --lease                 hay un servicio de concesiones fuera de las zonas
+
+Elegir los fallos
+  --rates ARCHIVO         fallos al año, como en {"crash": 24}
+
 Ejemplos
   ./netsplit compare two-halves --over 'timeout=2s..4s step 1s' --seeds 1..20
       tres plazos, veinte semillas cada uno
   ./netsplit compare scenarios/netsplits --seeds 1..5 --cell points
       una matriz de escenarios
 
-Código de salida: 0 comparado, 1 hay una fila sin probar, 2 entrada incorrecta,
-4 falló un protocolo
+Código de salida: 0 comparado, 1 hay una fila sin probar o falla --strict, 2
+entrada incorrecta, 4 falló un protocolo
 === hunt
 Halla una ejecución que incumple una expectativa y la reduce a un escenario
 pequeño.
@@ -947,16 +912,16 @@ Ejemplos
       todas las estrategias, con un solo archivo
 === review
 Revisa los ajustes de Akka, Pekko, Erlang o una base de datos, o los elige.
-Uso: ./netsplit review [ARCHIVO…] --nodes N [opciones]
+Uso: ./netsplit review [ARCHIVO…] --nodes N | RESULTADOS [opciones]
 
 netsplit prueba un catálogo de fallos en un modelo de su clúster. Con ARCHIVO,
 imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué
-empeora (docs/guides/clusters.md). Sin ARCHIVO, recomienda unos ajustes
-(docs/guides/clusters.md). ARCHIVO es un application.conf, App.config, vm.args,
-sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf,
-sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los
-contenga. Los primeros archivos prevalecen sobre los siguientes, salvo que el
-programa tenga su propio orden.
+empeora (docs/guides/clusters.md). Sin ARCHIVO, compara las estrategias y
+recomienda una. RESULTADOS es un archivo de -o. ARCHIVO es un application.conf,
+App.config, vm.args, sys.config, patroni.yml, la salida de patronictl
+show-config, repmgr.conf, sentinel.conf o redis.conf, un archivo con opciones
+-D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los
+siguientes, salvo que el programa tenga su propio orden.
 
 Describir el clúster
   --nodes N               el clúster tiene N miembros, o 2..6
@@ -965,6 +930,8 @@ Describir el clúster
   --zones LISTA           las zonas de los miembros: 3, o este,oeste, o
                           este=3,oeste=2
   --lease                 hay un servicio de concesiones fuera de las zonas
+  --sharding              los miembros usan sharding, y los clientes visitan sus
+                          entidades
 
 Solo sin archivo
   --system NOMBRE         postgres, repmgr o redis. Por defecto, pekko, que
@@ -979,16 +946,21 @@ Indicar su objetivo
   --may-lose MOMENTO      un fallo puede costarle a la base de datos las
                           escrituras de este tiempo. Por defecto, 0s
 
+Guardar los resultados
+  -o, --output ARCHIVO    escribe los resultados en este archivo SQLite. Si
+                          existe, el lote continúa
+
 Otras opciones
   --details               imprime cada riesgo con su orden, y cada clave
   --strict                con ARCHIVO: sale con 1 también por un aviso o un
                           cambio aconsejado
-  --out CARPETA           escribe report.html en esta carpeta
+  --out CARPETA           escribe report.html en esta carpeta. Sin ARCHIVO,
+                          también las tablas y el gráfico
   --json                  imprime la respuesta como JSON
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   -h, --help              imprime esta página
 
-Las 45 opciones: ./netsplit review --help --all
+Las 50 opciones: ./netsplit review --help --all
 
 Ejemplos
   ./netsplit review docs/examples/night/application.conf --nodes 3
@@ -1002,16 +974,16 @@ Código de salida: 0 seguro, 1 inseguro o sin veredicto, 2 entrada incorrecta o
 sin modelar. Sin archivo: 0 si recomienda un ajuste, y si no, 1
 === review --all
 Revisa los ajustes de Akka, Pekko, Erlang o una base de datos, o los elige.
-Uso: ./netsplit review [ARCHIVO…] --nodes N [opciones]
+Uso: ./netsplit review [ARCHIVO…] --nodes N | RESULTADOS [opciones]
 
 netsplit prueba un catálogo de fallos en un modelo de su clúster. Con ARCHIVO,
 imprime un veredicto, las líneas que cambiar con sus pasos, y qué mejora y qué
-empeora (docs/guides/clusters.md). Sin ARCHIVO, recomienda unos ajustes
-(docs/guides/clusters.md). ARCHIVO es un application.conf, App.config, vm.args,
-sys.config, patroni.yml, la salida de patronictl show-config, repmgr.conf,
-sentinel.conf o redis.conf, un archivo con opciones -D, o un YAML que los
-contenga. Los primeros archivos prevalecen sobre los siguientes, salvo que el
-programa tenga su propio orden.
+empeora (docs/guides/clusters.md). Sin ARCHIVO, compara las estrategias y
+recomienda una. RESULTADOS es un archivo de -o. ARCHIVO es un application.conf,
+App.config, vm.args, sys.config, patroni.yml, la salida de patronictl
+show-config, repmgr.conf, sentinel.conf o redis.conf, un archivo con opciones
+-D, o un YAML que los contenga. Los primeros archivos prevalecen sobre los
+siguientes, salvo que el programa tenga su propio orden.
 
 Describir el clúster
   --nodes N               el clúster tiene N miembros, o 2..6
@@ -1027,6 +999,8 @@ Describir el clúster
                           datos: 2+1,1+1,0+1
   --lease                 hay un servicio de concesiones fuera de las zonas
   --lease-zone NOMBRE     hay un servicio de concesiones en esta zona
+  --sharding              los miembros usan sharding, y los clientes visitan sus
+                          entidades
   --roles LISTA           con --nodes: los roles, como en core=3,spot=4
   --expendable ROLES      todos los miembros con estos roles pueden irse a la
                           vez
@@ -1052,9 +1026,11 @@ Solo sin archivo
                           --set. VALORES es una lista (5s,10s), un rango (1s..5s
                           step 1s) o all para todas las alternativas
   --strategies LISTA      varía split-brain.strategy: una lista, o all
-  --seeds A..B            usa estas semillas. Por defecto, 1..100
   --set NOMBRE=VALOR      cambia un ajuste en todas las ejecuciones, como en run
                           (se puede repetir)
+  --max-events N          para cada ejecución tras N eventos. Por defecto, 500
+                          000 000
+  --config ARCHIVO        usa un application.conf o vm.args (repetible)
 
 Indicar su objetivo
   --failover MOMENTO      la instancia única o la base de datos debe volver a
@@ -1068,7 +1044,7 @@ Indicar su objetivo
                           escrituras de este tiempo. Por defecto, 0s
 
 Elegir los fallos
-  --faults ARCHIVO        su propio catálogo; véase review --print-faults
+  --faults ARCHIVO        sus propios fallos; véase review --print-faults
   --exhaustive            prueba todos los fallos con todos los ajustes
 
 Leer los ajustes de un sistema real
@@ -1081,6 +1057,17 @@ Leer los ajustes de un sistema real
   --env NOMBRE=VALOR      una variable de los ajustes de Akka, Pekko o Erlang
                           (repetible)
 
+Elegir las ejecuciones
+  --seeds A..B            usa estas semillas. Por defecto, 1..100
+
+Guardar los resultados
+  -o, --output ARCHIVO    escribe los resultados en este archivo SQLite. Si
+                          existe, el lote continúa
+  --force                 empieza de nuevo el archivo de resultados y sustituye
+                          archivos que no escribió netsplit
+  --renew                 reemplaza el archivo de resultados solo si es de otro
+                          plan o de otra versión
+
 Otras opciones
   -j, --jobs N            ejecuta N procesos a la vez. Por defecto, uno por
                           núcleo disponible
@@ -1088,9 +1075,9 @@ Otras opciones
   --details               imprime cada riesgo con su orden, y cada clave
   --strict                con ARCHIVO: sale con 1 también por un aviso o un
                           cambio aconsejado
-  --out CARPETA           escribe report.html en esta carpeta
+  --out CARPETA           escribe report.html en esta carpeta. Sin ARCHIVO,
+                          también las tablas y el gráfico
   --json                  imprime la respuesta como JSON
-  --force                 permite sustituir un archivo que no escribió netsplit
   --program CMD           añade su protocolo o estrategia: 'python3 mine.py'
   --lang en|es            idioma de la salida. Por defecto, el de LANG
   --color CUÁNDO          colores: auto (por defecto), always o never

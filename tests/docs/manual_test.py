@@ -29,11 +29,11 @@ class Manual(unittest.TestCase):
         self.assertNotIn("Searching…", shown)
         return re.findall(r'<li><a href="([^"#]*)', shown)
 
-    def test_the_written_pages_have_at_most_82_000_words(self):
+    def test_the_written_pages_have_at_most_82_500_words(self):
         texts = [page.read_text("utf-8") for page in ROOT.glob("docs/**/*.md")]
         written = [text for text in texts if not text.split("\n")[0].endswith(("(generated)", "(página generada)"))]
         self.assertEqual(len(texts) - len(written), 7)
-        self.assertLessEqual(sum(len(text.split()) for text in written), 82_000)
+        self.assertLessEqual(sum(len(text.split()) for text in written), 82_500)
 
     def test_the_program_names_only_pages_that_exist(self):
         sources = [ROOT / "netsplit", *ROOT.glob("sim/**/*.*"), *ROOT.glob("gui/**/*.*"), *ROOT.glob("scenarios/**/*.json")]

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Solutions pass the shipped labs, and a wrong program for each rule fails.
 
-Usage: [LABS=a,b] [EVERY_NTH_MISTAKE=N] PROGRAM SEEDS [CLASS…]
+Usage: [LABS=a,b] PROGRAM SEEDS [CLASS…]
 """
 import json
 import os
@@ -24,7 +24,6 @@ PROGRAM = str(Path(sys.argv.pop(1)).resolve())
 SEEDS = seeds(int(sys.argv.pop(1)))
 # A wrong program that fails in a directed case does so with any seed. Solutions with ticks take longer.
 FEW, FEWEST = 5, 1
-EVERY_NTH_MISTAKE = int(os.environ.get("EVERY_NTH_MISTAKE", "1"))
 LABS = {lab: RULES[lab] for lab in os.environ.get("LABS", ",".join(RULES)).split(",")}
 LANGUAGES = {"python": "python3", "elixir": "elixir", "java": "java"}
 
@@ -77,7 +76,7 @@ class Mistakes(Lab):
 
     def test_each_wrong_program_fails_its_stage(self):
         for lab, mistakes in LABS.items():
-            for mistake in mistakes[::EVERY_NTH_MISTAKE]:
+            for mistake in mistakes:
                 with self.subTest(lab=lab, rule=mistake.rule):
                     runs = []
                     for seed in SEEDS:

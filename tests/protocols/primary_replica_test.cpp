@@ -194,6 +194,7 @@ TEST_CASE("a replica that waits for a client's own writes shows them to it, and 
   CHECK(read(bench, client) == -1);
   CHECK(read(bench) == kUnwritten);
   bench.message(a, shipped(0, 7));
+  bench.pass(1s);
   bench.timer(Timer::apply);
   REQUIRE(bench.sent<GetOk>().size() == 1);
   CHECK(bench.sent<GetOk>()[0].message.value == 7);

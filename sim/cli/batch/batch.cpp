@@ -115,7 +115,7 @@ int run_or_merge(const Arguments& arguments, const Terminal& terminal) {
 
 std::vector<Flag> batch_flags() {
   std::vector<Flag> flags = plan_flags();
-  flags.append_range(members_flags());
+  flags.insert_range(std::ranges::find(flags, FlagGroup::settings, &Flag::group), members_flags());
   const std::vector<Flag> others = {
       {"--part",
        "",

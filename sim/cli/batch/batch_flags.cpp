@@ -8,6 +8,7 @@
 #include "sim/base/comma_list.hpp"
 #include "sim/base/display.hpp"
 #include "sim/base/say.hpp"
+#include "sim/base/shell_word.hpp"
 #include "sim/base/text.hpp"
 #include "sim/batch/columns.hpp"
 #include "sim/batch/replay.hpp"
@@ -263,6 +264,33 @@ std::vector<Flag> plan_flags() {
         under_heading(FlagGroup::settings, config_flags()), others})
     flags.insert(flags.end(), part.begin(), part.end());
   return flags;
+}
+
+std::string again_command(const Arguments& arguments, const Terminal& terminal, const std::string& path,
+                          std::string_view verb) {
+  std::string line = fmt::format("{} {}", terminal.program, verb);
+  const auto add = [&](std::initializer_list<std::string_view> flags) {
+    for (const std::string_view flag : flags)
+      for (const std::string& value : arguments.values(flag))
+        line += fmt::format(" {} {}", flag, shell_word(value));
+  };
+  if (path.empty()) {
+    for (const std::string& word : arguments.words()) line += " " + shell_file(word);
+    add({"--members"});
+    for (const auto& [field, value] :
+         typed_fields(arguments, config::Field::nodes, advice::kLastScenarioField))
+      line += fmt::format(" --{}{}", key_of(field), value.empty() ? "" : " " + shell_word(value));
+    if (arguments.has("--exhaustive")) line += " --exhaustive";
+    add({"--splits", "--over", "--strategies", "--seeds", "--set", "--variant", "--plan", "--max-events",
+         "--config", "--product"});
+  } else {
+    line += " " + shell_file(path);
+  }
+  add({"--rates", "--columns", "--cell", "--minimize", "--lang"});
+  if (arguments.has("--lease")) line += " --lease";
+  // --x needs the folder of its picture.
+  if (arguments.has("--x")) add({"--x", "--out"});
+  return line;
 }
 
 std::optional<std::string> results_word(const Arguments& arguments) {

@@ -31,6 +31,10 @@ batch::Prepared prepared_of(const Arguments& arguments, const Registry& registry
                             const std::vector<std::string>& measures = {},
                             const std::optional<MembersPlan>& members = {}, const std::string& folder = "");
 
+/// Returns the command that prints the same answer again. `path` is its results file, and may be empty.
+std::string again_command(const Arguments& arguments, const Terminal& terminal, const std::string& path,
+                          std::string_view verb);
+
 /// The only word is a results file, to be shown or gone on with.
 std::optional<std::string> results_word(const Arguments& arguments);
 

@@ -16,6 +16,7 @@
 #include "sim/cli/shell/scenario_flags.hpp"
 #include "sim/clusters/advice/examined.hpp"
 #include "sim/clusters/advice/risks.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/words/text_page.hpp"
 #include "sim/words/text_table.hpp"
 
@@ -24,10 +25,11 @@ namespace {
 
 using batch::Direction;
 
-constexpr Text kOnlyOneStudy{"only one of these files is the study of a cluster",
-                             "solo uno de estos archivos es el estudio de un clúster"},
-    kOnlyOneStudyHint{"compare two files of review -o, or two batches of scenarios",
-                      "compare dos archivos de review -o, o dos lotes de escenarios"};
+constexpr Text kOtherKinds{"these files describe different kinds of systems",
+                           "estos archivos describen sistemas de distinto tipo"},
+    kOtherKindsHint{"compare two studies of one cluster, or two batches of scenarios",
+                    "compare dos estudios de un mismo clúster, o dos lotes de escenarios"},
+    kStudyHasMeasures{"a study has fixed measures", "un estudio tiene medidas fijas"};
 constexpr Text kNothingShared{"these files share no scenario with the same setting",
                               "estos archivos no comparten ningún escenario con el mismo ajuste"},
     kNothingSharedHint{"run the same scenarios twice, and change a setting with --set",
@@ -46,32 +48,58 @@ constexpr Text kShiftHeadings[] = {{"measure", "medida"},
                                    {"before", "antes"},
                                    {"after", "después"},
                                    {"difference", "diferencia"},
-                                   {"more than chance?", "¿más que azar?"}};
+                                   {"beyond chance?", "¿más que azar?"}};
 /// By Direction.
 constexpr Text kDirectionTitles[] = {
     {"No difference", "Sin diferencia"}, {"Better", "Mejor"}, {"Worse", "Peor"}};
+constexpr std::string_view kDirectionSigns[] = {"    ", "  * ", "  ! "};
 constexpr std::string_view kDirectionKeys[] = {"same", "better", "worse"};
 constexpr Text kYesInSeeds{"yes, {} of {}", "sí, {} de {}"}, kYesApart{"yes", "sí"},
     kNotBeyondChance{"no", "no"}, kNewHarm{"new harm", "daño nuevo"},
     kUnlistedFaults{"{0} {0:fault|faults}: --details", "{0} {0:fallo|fallos}: --details"};
 constexpr Text kEqualLeftOut{
-    "Measures that are equal are left out. ± is the 95 % interval of the difference.",
-    "Se omiten las medidas iguales. ± es el intervalo del 95 % de la diferencia."},
+    "! is worse, and * better. Equal measures are left out. ± is the 95 % interval of the difference. A “yes” needs more, because many measures are tested.",
+    "! es peor, y * mejor. Se omiten las medidas iguales. ± es el intervalo del 95 % de la diferencia. Un «sí» exige más, porque se prueban muchas medidas."},
     kPairedRuns{
-        "Runs with the same seed are compared. “{0} of {0}” counts the seeds that changed in that direction.",
-        "Se comparan ejecuciones con la misma semilla. «{0} de {0}» cuenta las semillas que cambiaron en ese sentido."},
-    kUnpairedRuns{"Where the seeds differ, the test has no pairs.",
-                  "Donde las semillas difieren, la prueba no usa pares."},
+        "Runs with the same seed are compared. The count gives the seeds that changed in that direction.",
+        "Se comparan ejecuciones con la misma semilla. La cuenta indica cuántas semillas cambiaron en ese sentido."},
+    kUnpairedRuns{"Where few seeds have both values, the test has no pairs.",
+                  "Donde pocas semillas tienen ambos valores, la prueba no usa pares."},
+    kMeansOfPlaces{"A value is the mean over the places that the fault can hit.",
+                   "Cada valor es la media entre los lugares a los que puede afectar el fallo."},
     kNewHarmCounts{
-        "A harm that no run had before counts as worse, even if it may be chance.",
-        "Un daño que antes no tenía ninguna ejecución cuenta como peor, aunque pueda deberse al azar."},
-    kHarmsDecide{
-        "A split brain, lost data or a full stop outweighs the other measures.",
-        "Un cerebro dividido, la pérdida de datos o una parada total pesan más que las demás medidas."},
+        "A harm or a failed expectation that no run had before counts, even if it may be chance.",
+        "Un daño o una expectativa fallida que antes no tenía ninguna ejecución cuenta, aunque pueda deberse al azar."},
+    kHarmsDecide{"The gravest harm that has changed decides.",
+                 "Decide el daño más grave de los que han cambiado."},
     kFewSeeds{"With {0} {0:seed|seeds}, even a large difference may be chance.",
               "Con {0} {0:semilla|semillas}, incluso una gran diferencia puede deberse al azar."},
     kWatchWorse{"Watch a run that got worse, before and after:",
-                "Vea una ejecución que ha empeorado, antes y después:"};
+                "Vea una ejecución que ha empeorado, antes y después:"},
+    kWatchAfter{"Watch a run that got worse:", "Vea una ejecución que ha empeorado:"};
+
+/// Files of the same kind have the same measures.
+std::tuple<bool, bool, bool> kind_of_results(const ComparedFile& file) {
+  if (!file.advice) return {};
+  const advice::Rules& rules = advice::rules_of(file.advice->study);
+  return {true, rules.has_membership, rules.has_primary};
+}
+
+/// The keys of --columns. Throws BadInput if a file lacks one.
+std::vector<std::string> wanted_columns(const Arguments& arguments, const ComparedFile& before,
+                                        const ComparedFile& after) {
+  const std::string list = arguments.value("--columns").value_or("");
+  if (!list.empty() && after.advice) throw BadInput("--columns", say(kStudyHasMeasures));
+  std::vector<std::string> keys;
+  for (const ComparedFile* file : {&before, &after}) {
+    Problems problems;
+    keys.clear();
+    for (const batch::Column& column : batch::columns_of(list, file->prepared, problems))
+      keys.push_back(column.key);
+    if (problems.has_errors()) throw BadInput(std::move(problems));
+  }
+  return keys;
+}
 
 class BeforeAfter {
  public:
@@ -82,12 +110,13 @@ class BeforeAfter {
         before_{arguments.words()[0], batch::stored_batch(arguments.words()[0], registry_)},
         after_{arguments.words()[1], batch::stored_batch(arguments.words()[1], registry_)} {
     const auto first = open_whole(before_, arguments), second = open_whole(after_, arguments);
-    if (before_.advice.has_value() != after_.advice.has_value())
-      throw BadInput("compare", say(kOnlyOneStudy), say(kOnlyOneStudyHint));
+    if (kind_of_results(before_) != kind_of_results(after_))
+      throw BadInput("compare", say(kOtherKinds), say(kOtherKindsHint));
+    const std::vector<std::string> wanted = wanted_columns(arguments, before_, after_);
     const auto examined = [&](const ComparedFile& file, const batch::StoredBatch& own,
                               const batch::StoredBatch& other) {
       return file.advice ? advice::examined_faults(*file.advice, file.prepared, language_)
-                         : batch::examined_in(own, other, language_);
+                         : batch::examined_in(own, other, wanted, language_);
     };
     const batch::StoredBatch then{before_.prepared, *first}, now{after_.prepared, *second};
     const std::vector<batch::Examined> former = examined(before_, then, now),
@@ -95,7 +124,7 @@ class BeforeAfter {
     changes_ = batch::changes_between(former, later);
     if (changes_.empty()) throw BadInput("compare", say(kNothingShared), say(kNothingSharedHint));
     std::ranges::stable_sort(changes_, std::greater{}, [](const batch::Change& change) {
-      return std::pair(change.direction, change.has_moved_harm);
+      return std::pair(change.direction, change.gravity);
     });
     only_before_ = unmatched(former);
     only_after_ = unmatched(later);
@@ -103,6 +132,8 @@ class BeforeAfter {
   }
 
   bool has_worse() const { return count(Direction::worse) > 0; }
+  /// What no longer runs may have got worse.
+  bool passes() const { return !has_worse() && only_before_.empty(); }
 
   std::string text(bool is_whole) const {
     TextPage page(terminal_.colour);
@@ -113,8 +144,9 @@ class BeforeAfter {
       page.wrapped(printable(words), 0, ink);
     };
     paragraph(answer(), Ink::bold);
-    paragraph(format(language_, kChangedList,
-                     plans_.changed.empty() ? format(language_, kNothingChanged) : listed(plans_.changed)));
+    if (!plans_.changed.empty() || (only_before_.empty() && only_after_.empty()))
+      paragraph(format(language_, kChangedList,
+                       plans_.changed.empty() ? format(language_, kNothingChanged) : listed(plans_.changed)));
     if (!plans_.same.empty()) paragraph(format(language_, kSameList, listed(plans_.same)));
     if (!only_before_.empty()) paragraph(format(language_, kOnlyInFile, before_.path, listed(only_before_)));
     if (!only_after_.empty()) paragraph(format(language_, kOnlyInFile, after_.path, listed(only_after_)));
@@ -123,7 +155,7 @@ class BeforeAfter {
     add_table(is_whole, page);
     page.line("");
     paragraph(method());
-    if (has_worse()) paragraph(format(language_, kWatchWorse));
+    if (has_worse()) paragraph(format(language_, commands().size() > 1 ? kWatchWorse : kWatchAfter));
     for (const std::string& command : commands()) page.line("  " + printable(command));
     return page.text();
   }
@@ -142,7 +174,10 @@ class BeforeAfter {
              {"p", shift.chance},
              {"significant", shift.is_significant},
              {"direction", key_of(shift.direction)}});
-      faults.push({{"name", change.key}, {"direction", key_of(change.direction)}, {"measures", measures}});
+      faults.push({{"name", change.key},
+                   {"title", change.title},
+                   {"direction", key_of(change.direction)},
+                   {"measures", measures}});
     }
     return {{"format", 1},         {"answer", answer()},          {"changed", plans_.changed},
             {"same", plans_.same}, {"only-before", only_before_}, {"only-after", only_after_},
@@ -189,12 +224,14 @@ class BeforeAfter {
   }
 
   std::vector<std::string> cells_of(const batch::Shift& shift) const {
-    constexpr std::size_t kLongestHeading = 26;
+    constexpr std::size_t kLongestHeading = 32;
     const bool is_share = shift.column.is_flag || shift.column.unit == Unit::proportion;
     const auto value = [&](double number) {
       return is_share ? percent_text(number, language_) : batch::value_text(number, shift.column, language_);
     };
-    const double scale = is_share ? 100 : 1, mean = shift.difference.mean;
+    const bool is_time = shift.column.unit == Unit::duration,
+               is_brief = is_time && std::max(shift.before, shift.after) < 1;
+    const double scale = is_share ? 100 : is_brief ? 1000 : 1, mean = shift.difference.mean;
     // A tiny interval would only add digits.
     constexpr double kLeastInterval = 1e-3;
     const double half_width =
@@ -203,8 +240,9 @@ class BeforeAfter {
     if (shift.is_significant)
       verdict = shift.is_paired ? format(language_, kYesInSeeds, shift.agreeing, shift.difference.count)
                                 : format(language_, kYesApart);
-    const std::string_view unit = is_share ? " %" : shift.column.unit == Unit::duration ? " s" : "";
-    return {"    " + shorten(printable(shift.column.heading.in(language_)), kLongestHeading),
+    const std::string_view unit = is_share ? " %" : is_brief ? " ms" : is_time ? " s" : "";
+    return {std::string(kDirectionSigns[static_cast<std::size_t>(shift.direction)]) +
+                shorten(printable(shift.column.heading.in(language_)), kLongestHeading),
             value(shift.before), value(shift.after),
             fmt::format("{}{}{}", mean < 0 ? "-" : "+",
                         batch::estimate_text(scale * std::fabs(mean), scale * half_width, language_), unit),
@@ -249,13 +287,14 @@ class BeforeAfter {
         std::min(before_.prepared.plan.seeds.count(), after_.prepared.plan.seeds.count());
     std::vector<std::string> sentences{format(language_, kEqualLeftOut)};
     if (any_shift([](const batch::Shift& shift) { return shift.is_paired; }))
-      sentences.push_back(format(language_, kPairedRuns, seeds));
+      sentences.push_back(format(language_, kPairedRuns));
     if (any_shift([](const batch::Shift& shift) { return !shift.is_paired; }))
       sentences.push_back(format(language_, kUnpairedRuns));
     if (any_shift([](const batch::Shift& shift) { return shift.is_new_harm && !shift.is_significant; }))
       sentences.push_back(format(language_, kNewHarmCounts));
-    if (std::ranges::any_of(changes_, &batch::Change::has_moved_harm))
+    if (any_shift([](const batch::Shift& shift) { return shift.gravity != batch::Gravity::none; }))
       sentences.push_back(format(language_, kHarmsDecide));
+    if (after_.advice) sentences.push_back(format(language_, kMeansOfPlaces));
     if (seeds < kEnoughSeeds) sentences.push_back(format(language_, kFewSeeds, seeds));
     return fmt::to_string(fmt::join(sentences, " "));
   }
@@ -265,13 +304,22 @@ class BeforeAfter {
     if (!has_worse()) return {};
     const batch::Shift& shift = *std::ranges::max_element(
         changes_.front().shifts, {},
-        [](const batch::Shift& one) { return std::pair(one.direction, one.is_harm); });
-    const auto command = [&](const batch::Prepared& prepared, std::uint64_t run) {
-      return advice::command_for(terminal_.program + " gui",
-                                 prepared.plan.scenarios[prepared.configuration_of(run).scenario].path,
+        [](const batch::Shift& one) { return std::pair(one.direction, one.gravity); });
+    // A fault of a study has several scenarios. Both commands take the one that got worse.
+    const std::size_t worse = after_.prepared.configuration_of(shift.run_after).scenario;
+    const auto same = std::ranges::find(before_.prepared.scenarios, after_.prepared.scenarios[worse].name,
+                                        &batch::ScenarioEntry::name);
+    const auto command = [&](const batch::Prepared& prepared, std::size_t scenario, std::uint64_t run) {
+      return advice::command_for(terminal_.program + " gui", prepared.plan.scenarios[scenario].path,
                                  prepared.overrides_of(run));
     };
-    return {command(before_.prepared, shift.run_before), command(after_.prepared, shift.run_after)};
+    const std::string later = command(after_.prepared, worse, shift.run_after);
+    if (same == before_.prepared.scenarios.end()) return {later};
+    const std::string former =
+        command(before_.prepared, static_cast<std::size_t>(same - before_.prepared.scenarios.begin()),
+                shift.run_before);
+    // The path of an edited scenario no longer leads to its former text.
+    return former == later ? std::vector{later} : std::vector{former, later};
   }
 
   const Terminal& terminal_;
@@ -287,20 +335,26 @@ class BeforeAfter {
 }  // namespace
 
 bool names_two_results(const Arguments& arguments) {
-  return arguments.words().size() == 2 && std::ranges::all_of(arguments.words(), batch::is_results_file);
+  // The reader then says what is wrong with a missing or damaged file.
+  const auto is_meant = [](const std::string& word) {
+    return word.ends_with(".sqlite") || batch::is_results_file(word);
+  };
+  return arguments.words().size() == 2 && std::ranges::all_of(arguments.words(), is_meant);
 }
 
 int compare_before_after(const Arguments& arguments, const Terminal& terminal) {
-  constexpr Text kNotWithTwoFiles{"two results files take only --details, --json and --strict",
-                                  "dos archivos de resultados solo admiten --details, --json y --strict"};
+  constexpr Text kNotWithTwoFiles{
+      "two results files take only --columns, --details, --json and --strict",
+      "dos archivos de resultados solo admiten --columns, --details, --json y --strict"};
   for (const Flag& flag : std::ranges::find(commands(), "compare", &Command::word)->flags)
     if (arguments.has(flag.name) &&
-        !std::ranges::contains(std::array{"--details", "--json", "--strict", "--quiet"}, flag.name))
+        !std::ranges::contains(
+            std::array{"--columns", "--jobs", "--details", "--json", "--strict", "--quiet"}, flag.name))
       throw BadInput(std::string(flag.name), say(kNotWithTwoFiles));
   const BeforeAfter compared(arguments, terminal);
   if (arguments.has("--json")) print_bytes(to_report_json(compared.json()));
   else print(terminal, compared.text(arguments.has("--details")));
-  return arguments.has("--strict") && compared.has_worse() ? exit_code::not_as_stated : exit_code::as_stated;
+  return arguments.has("--strict") && !compared.passes() ? exit_code::not_as_stated : exit_code::as_stated;
 }
 
 }  // namespace netsplit::cli

@@ -193,34 +193,6 @@ std::string program_of(const batch::Prepared& prepared) {
   return printable(build_name(prepared.version, prepared.commit));
 }
 
-/// Returns the command that prints this table again.
-std::string again(const Arguments& arguments, const Terminal& terminal, const std::string& path,
-                  std::string_view verb) {
-  std::string line = fmt::format("{} {}", terminal.program, verb);
-  const auto add = [&](std::initializer_list<std::string_view> flags) {
-    for (const std::string_view flag : flags)
-      for (const std::string& value : arguments.values(flag))
-        line += fmt::format(" {} {}", flag, shell_word(value));
-  };
-  if (path.empty()) {
-    for (const std::string& word : arguments.words()) line += " " + shell_file(word);
-    add({"--members"});
-    for (const auto& [field, value] :
-         typed_fields(arguments, config::Field::nodes, advice::kLastScenarioField))
-      line += fmt::format(" --{}{}", key_of(field), value.empty() ? "" : " " + shell_word(value));
-    if (arguments.has("--exhaustive")) line += " --exhaustive";
-    add({"--splits", "--over", "--strategies", "--seeds", "--set", "--variant", "--plan", "--max-events",
-         "--config", "--product"});
-  } else {
-    line += " " + shell_file(path);
-  }
-  add({"--rates", "--columns", "--cell", "--minimize", "--lang"});
-  if (arguments.has("--lease")) line += " --lease";
-  // --x needs the folder of its picture.
-  if (arguments.has("--x")) add({"--x", "--out"});
-  return line;
-}
-
 /// Returns the axis that --x selects.
 std::optional<batch::Abscissa> abscissa(const Arguments& arguments, const batch::Prepared& prepared) {
   const auto name = arguments.value("--x");
@@ -342,7 +314,7 @@ int compare_rows(const Arguments& arguments, const Terminal& terminal, bool is_r
       std::count_if(runs.begin(), runs.end(), [](const auto& run) { return run.as_stated; });
   std::string closing = filled_line(prepared, terminal);
   if (end.progress.total > 0) closing += closing_lines(end, static_cast<std::uint64_t>(as_stated), terminal);
-  const std::string command = again(arguments, terminal, path, is_review ? "review" : "compare");
+  const std::string command = again_command(arguments, terminal, path, is_review ? "review" : "compare");
   if (is_json) print_bytes(to_report_json(comparison.json()));
   else comparison.show(arguments.has("--details"));
   if (arguments.has("--details") && !is_json) {

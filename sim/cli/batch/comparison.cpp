@@ -17,6 +17,7 @@
 #include "sim/clusters/advice/page/study_chart.hpp"
 #include "sim/clusters/advice/report.hpp"
 #include "sim/clusters/advice/results_answer.hpp"
+#include "sim/clusters/advice/subject.hpp"
 #include "sim/clusters/advice/wording.hpp"
 #include "sim/scenario/overrides.hpp"
 #include "sim/trace/output_file.hpp"
@@ -111,6 +112,15 @@ Json row_json(const batch::Table& table, std::size_t r, const batch::Prepared& p
 Comparison::Comparison(const batch::Prepared& prepared, const batch::Store& store, const Terminal& terminal,
                        std::string head)
     : prepared_(prepared), store_(store), terminal_(terminal), head_(std::move(head)) {}
+
+bool Comparison::recommends() const {
+  if (!advice_) return false;
+  const advice::Study& study = advice_->study;
+  if (!study.are_files_safe) return advice_->is_recommended();
+  const bool has_verdict = advice::rules_of(study).has_resolver;
+  return *study.are_files_safe && advice_->finding != advice::Finding::incomplete &&
+         (!has_verdict || advice_->is_recommended() || advice_->finding == advice::Finding::untested);
+}
 
 std::vector<batch::Table> Comparison::tables_with(const std::vector<batch::Column>& chosen,
                                                   bool with_constraints) const {
@@ -289,7 +299,7 @@ void Comparison::show_details() const {
   print(terminal_, "\n");
 }
 
-void Comparison::write_study(const std::string& folder) const {
+void Comparison::write_study(const std::string& folder, const std::string& command) const {
   const Language language = terminal_.language;
   const advice::Page page = advice::page_of(*advice_, prepared_, terminal_.program, language);
   std::string markdown = "# " + in_markdown(page.verdict_text()) + "\n\n", latex;
@@ -309,10 +319,16 @@ void Comparison::write_study(const std::string& folder) const {
     markdown += fmt::format("![{}](chart.svg)\n\n", advice::kOutageTitle.in(language));
     write_file(folder + "/chart.svg", advice::study_chart(page.study, page.title, language));
   }
-  if (!page.risks.empty()) markdown += fmt::format("## {}\n\n", advice::kStillWrong.in(language));
-  for (const advice::Page::Danger& risk : page.risks)
-    add_paragraphs({advice::as_paragraph({risk.harm, risk.remedy})});
+  if (!page.fix.lines.empty()) markdown += "## " + in_markdown(page.fix.heading) + "\n\n";
+  for (const std::string& line : page.fix.lines) markdown += "    " + printable(line) + "\n";
+  std::vector<advice::Page::Danger> risks = page.risks;
+  risks.append_range(page.further_risks);
+  if (!risks.empty()) markdown += fmt::format("\n## {}\n\n", advice::kStillWrong.in(language));
+  for (const advice::Page::Danger& risk : risks)
+    markdown += "- " + in_markdown(advice::as_paragraph({risk.harm, risk.remedy})) + "\n";
+  markdown += "\n";
   add_paragraphs(page.closing);
+  markdown += markdown_code(printable(command)) + "\n";
   write_file(folder + "/table.csv", advice::advice_csv(*advice_, prepared_, language));
   write_file(folder + "/table.md", markdown);
   write_file(folder + "/table.tex", latex);
@@ -324,7 +340,7 @@ void Comparison::write(const std::string& folder, const std::string& command, co
                        const std::optional<batch::Abscissa>& x, bool with_plan) const {
   const Language language = terminal_.language;
   if (with_plan) write_file(folder + "/plan.json", batch::to_json(prepared_.plan));
-  if (advice_ && tables_.empty() && matrix_.empty() && !x) return write_study(folder);
+  if (advice_ && tables_.empty() && matrix_.empty() && !x) return write_study(folder, command);
   batch::Page page{{}, command, closing, head_ + matrix_, answer_, x, {}, remarks()};
   if (overview_) page.overview = overview_->grid;
   std::string markdown = answer_.empty() ? "" : in_markdown(answer_) + "\n\n", latex;

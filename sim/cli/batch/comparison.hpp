@@ -33,9 +33,7 @@ class Comparison {
   bool has_advice() const { return advice_.has_value(); }
 
   /// Whether that advice names a setting. The stored runs of a settings file pass only if its review did.
-  bool recommends() const {
-    return advice_ && advice_->is_recommended() && advice_->study.are_files_safe != false;
-  }
+  bool recommends() const;
 
   /// Takes the advice of a search, instead of deriving it from the store. Call it before make_tables().
   void set_advice(advice::Advice advice) { advice_ = std::move(advice); }
@@ -62,7 +60,7 @@ class Comparison {
 
  private:
   /// Writes the files of --out for a study whose user has chosen no columns.
-  void write_study(const std::string& folder) const;
+  void write_study(const std::string& folder, const std::string& command) const;
   std::vector<batch::Table> tables_with(const std::vector<batch::Column>& chosen,
                                         bool with_constraints) const;
   /// Returns the lines that files have below the short table or the matrix.

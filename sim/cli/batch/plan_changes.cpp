@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 #include <ranges>
+#include <set>
 
 #include "sim/base/say.hpp"
 #include "sim/run/version.hpp"
@@ -43,6 +44,16 @@ std::string variants_in(const batch::Plan& plan) {
   return fmt::to_string(fmt::join(names, ","));
 }
 
+/// The parts of a scenario that differ, such as "expect" and "network".
+std::set<std::string> edited_keys(const Json& before, const Json& after) {
+  std::set<std::string> keys;
+  for (const auto& [one, other] : {std::pair(&before, &after), std::pair(&after, &before)})
+    for (const JsonMember& member : one->members())
+      if (const Json* const value = other->find(member.key); value == nullptr || *value != member.value)
+        keys.insert(member.key);
+  return keys;
+}
+
 void add_scenario_changes(const ComparedFile& before, const ComparedFile& after, Language language,
                           PlanChanges& changes) {
   constexpr std::size_t kMostNamed = 3;
@@ -54,7 +65,9 @@ void add_scenario_changes(const ComparedFile& before, const ComparedFile& after,
     if (former == before.prepared.scenarios.end()) continue;
     const auto at = static_cast<std::size_t>(former - before.prepared.scenarios.begin());
     if (batch::hash_of(before.prepared.plan.scenarios[at]) == batch::hash_of(planned)) ++equal;
-    else edited.push_back(entry.name);
+    else
+      edited.push_back(
+          fmt::format("{} ({})", entry.name, fmt::join(edited_keys(former->tree, entry.tree), ", ")));
   }
   if (equal > 0) changes.same.push_back(format(language, kScenarioCount, equal));
   if (edited.size() > kMostNamed) changes.changed.push_back(format(language, kScenarioCount, edited.size()));

@@ -252,9 +252,9 @@ Command review_command() {
       "0 safe, 1 not safe or no verdict, 2 wrong input or not modelled. Without a file: 0 if it recommends a setting, otherwise 1",
       "0 seguro, 1 inseguro o sin veredicto, 2 entrada incorrecta o sin modelar. Sin archivo: 0 si recomienda un ajuste, y si no, 1"};
   command.flags = review_flags();
-  command.common_flags = {"--nodes",    "--members",       "--system",   "--zones",   "--lease",
-                          "--failover", "--longest-pause", "--may-lose", "--details", "--strict",
-                          "--out",      "--output",        "--json"};
+  command.common_flags = {"--nodes",    "--members",  "--system",        "--zones",    "--lease",
+                          "--sharding", "--failover", "--longest-pause", "--may-lose", "--details",
+                          "--strict",   "--out",      "--output",        "--json"};
   command.examples = {
       {"review docs/examples/night/application.conf --nodes 3",
        {"check the file of an invented cluster", "revisa el archivo de un clúster inventado"}},

@@ -67,7 +67,8 @@ UserText missing_word(const Command& command, std::size_t given) {
   std::vector<std::string_view> owners;
   for (const Command& other : commands())
     if (std::ranges::contains(other.flags, name, &Flag::name)) owners.push_back(other.word);
-  if (!near && !owners.empty() && owners.size() <= kMostOwners)
+  // --all is also a flag of --help.
+  if (!near && name != "--all" && !owners.empty() && owners.size() <= kMostOwners)
     throw BadInput("", say(kFlagUnknown, shown(name), command.word),
                    say(kFlagOfOthers, fmt::to_string(fmt::join(owners, ", "))));
   throw BadInput("", say(kFlagUnknown, shown(name), command.word),

@@ -23,6 +23,9 @@ std::optional<Evidence> evidence_of(const Advice& advice, RowIndex row, Check ch
 /// fewer. Otherwise Check::outage.
 Check deciding_check(const Advice& advice, RowIndex row);
 
+/// A smaller difference of outages would print as 0.0, so it counts as none.
+inline constexpr double kLeastMinutes = 0.05;
+
 /// The minutes of outage a year, with their 95 % interval over the seeds. Nothing unless the row has run each
 /// fault that has a rate, with each seed of the plan.
 std::optional<batch::Estimate> yearly_outage(const Assessment& row);

@@ -12,34 +12,43 @@ struct FaultMeasure {
   std::string_view key;
   Text heading;
   Unit unit;
-  bool is_harm;
+  batch::Gravity gravity;
   double (*value)(const Outcome&);
 };
+
+using batch::Gravity;
 
 constexpr FaultMeasure kFaultMeasures[] = {
     {"split-brain",
      {"split brain", "cerebro dividido"},
      Unit::proportion,
-     true,
+     Gravity::violation,
      [](const Outcome& run) {
        return run.has_two_writers || (run.ending >= Ending::unsafe_for_a_while && !run.lost) ? 1.0 : 0.0;
      }},
+    {"split-brain-seconds",
+     {"time in a split brain", "tiempo dividido"},
+     Unit::duration,
+     Gravity::violation,
+     [](const Outcome& run) { return run.split.seconds; }},
     {"lost",
      {"writes lost", "escrituras perdidas"},
      Unit::duration,
-     true,
+     Gravity::lost_data,
      [](const Outcome& run) { return run.lost.value_or(0); }},
     {"full-stop",
      {"full stop", "parada total"},
      Unit::proportion,
-     true,
+     Gravity::stop,
      [](const Outcome& run) { return run.has_stopped ? 1.0 : 0.0; }},
     {"members-lost",
      {"members lost", "miembros perdidos"},
      Unit::none,
-     false,
+     Gravity::none,
      [](const Outcome& run) { return static_cast<double>(run.members - std::min(run.left, run.members)); }},
-    {"outage", {"outage", "parada"}, Unit::duration, false, [](const Outcome& run) { return run.outage; }}};
+    {"outage", {"outage", "parada"}, Unit::duration, Gravity::none, [](const Outcome& run) {
+       return run.outage;
+     }}};
 
 batch::Series series_of(const FaultMeasure& measure, FaultIndex fault, const Advice& advice,
                         const batch::Prepared& prepared) {
@@ -63,7 +72,7 @@ batch::Series series_of(const FaultMeasure& measure, FaultIndex fault, const Adv
                         .heading = say(measure.heading),
                         .unit = measure.unit,
                         .better = Better::less},
-                       measure.is_harm};
+                       measure.gravity};
   for (const auto& [seed, sum] : sums) series.by_seed[seed] = {sum.weighted / sum.weights, sum.worst->run};
   return series;
 }

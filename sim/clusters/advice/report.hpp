@@ -19,7 +19,7 @@ std::string details_text(const Advice& advice, const batch::Prepared& prepared, 
 /// The matrix of faults and candidates as a table.
 batch::Grid matrix_grid(const Advice& advice, Language language);
 
-/// One line for each competing setting. The columns are keys of the JSON's rows.
+/// One line for each competing setting. Its times have the margins of the tables.
 std::string advice_csv(const Advice& advice, const batch::Prepared& prepared, Language language);
 
 /// docs/reference/review.md lists the keys.

@@ -3,6 +3,7 @@
 #include <fmt/ranges.h>
 
 #include <cmath>
+#include <ranges>
 
 #include "sim/base/escape.hpp"
 #include "sim/clusters/advice/checks.hpp"
@@ -90,34 +91,34 @@ Json row_json(const Advice& advice, RowIndex r, const batch::Prepared& prepared,
   Json missed = Json::array();
   for (const Demand demand : row.missed) missed.push(kDemandFlags[static_cast<std::size_t>(demand)]);
   const auto outage = yearly_outage(row), difference = further_outage(row, advice.rows[advice.focus]);
+  const bool is_winner = r == advice.focus && advice.is_recommended();
   Json by_seed = Json::array();
   for (const std::optional<double>& minutes : row.minutes) by_seed.push(rounded(minutes));
-  return {
-      {"label", row.candidate.label},
-      {"strategy", row.candidate.strategy},
-      {"chosen", r == advice.focus},
-      {"deciding-check",
-       r == advice.focus ? Json() : Json(kCheckKeys[static_cast<std::size_t>(deciding_check(advice, r))])},
-      {"settings", settings},
-      {"availability", kAvailabilityKeys[static_cast<std::size_t>(row.candidate.availability)]},
-      {"unsafe-in", fault_of(row.unsafe)},
-      {"single-point-of-failure", fault_of(row.single_point)},
-      {"why-not", words.objection(r)},
-      {"minutes-a-year", row.has_cost ? rounded(row.minutes_a_year) : Json()},
-      {"minutes-half-width", half_width_of(outage)},
-      {"minutes-by-seed", by_seed},
-      {"minutes-more", mean_of(difference)},
-      {"minutes-more-half-width", half_width_of(difference)},
-      {"full-stops-a-year", row.has_cost ? rounded(row.stops_a_year) : Json()},
-      {"failover-seconds", rounded(row.failover)},
-      {"pause-survived-seconds", rounded(row.pause_survived)},
-      {"two-singletons-pause-seconds", rounded(row.pause_doubling)},
-      {"cut-survived-seconds", cut_survived(row)},
-      {"lost-seconds", rounded(row.lost)},
-      {"write-seconds", rounded(row.latency)},
-      {"missed", missed},
-      {"wins", advice.wins.empty() ? Json() : rounded(advice.wins[r])},
-      {"faults", cells}};
+  return {{"label", row.candidate.label},
+          {"strategy", row.candidate.strategy},
+          {"recommended", is_winner},
+          {"deciding-check",
+           is_winner ? Json() : Json(kCheckKeys[static_cast<std::size_t>(deciding_check(advice, r))])},
+          {"settings", settings},
+          {"availability", kAvailabilityKeys[static_cast<std::size_t>(row.candidate.availability)]},
+          {"unsafe-in", fault_of(row.unsafe)},
+          {"single-point-of-failure", fault_of(row.single_point)},
+          {"why-not", words.objection(r)},
+          {"minutes-a-year", row.has_cost ? rounded(row.minutes_a_year) : Json()},
+          {"minutes-half-width", half_width_of(outage)},
+          {"minutes-by-seed", by_seed},
+          {"minutes-more", mean_of(difference)},
+          {"minutes-more-half-width", half_width_of(difference)},
+          {"full-stops-a-year", row.has_cost ? rounded(row.stops_a_year) : Json()},
+          {"failover-seconds", rounded(row.failover)},
+          {"pause-survived-seconds", rounded(row.pause_survived)},
+          {"two-singletons-pause-seconds", rounded(row.pause_doubling)},
+          {"cut-survived-seconds", cut_survived(row)},
+          {"lost-seconds", rounded(row.lost)},
+          {"write-seconds", rounded(row.latency)},
+          {"missed", missed},
+          {"wins", advice.wins.empty() ? Json() : rounded(advice.wins[r])},
+          {"faults", cells}};
 }
 
 }  // namespace
@@ -180,14 +181,15 @@ Json advice_json(const Advice& advice, const batch::Prepared& prepared, const st
 std::string advice_csv(const Advice& advice, const batch::Prepared& prepared, Language language) {
   constexpr std::string_view kKeys[] = {"label",
                                         "strategy",
-                                        "chosen",
+                                        "timeouts",
+                                        "recommended",
                                         "minutes-a-year",
                                         "minutes-half-width",
                                         "minutes-more",
                                         "minutes-more-half-width",
                                         "full-stops-a-year",
                                         "failover-seconds",
-                                        "two-singletons-pause-seconds",
+                                        "safe-pause-seconds",
                                         "lost-seconds",
                                         "deciding-check",
                                         "why-not"};
@@ -196,8 +198,17 @@ std::string advice_csv(const Advice& advice, const batch::Prepared& prepared, La
   for (const RowIndex r : advice.rows.ids()) {
     if (!is_listed(advice, r)) continue;
     Json row = row_json(advice, r, prepared, "", words);
+    const Assessment& own = advice.rows[r];
+    row["timeouts"] = fmt::to_string(fmt::join(own.candidate.timeouts | std::views::values, " "));
+    // These have their margins, as in the tables.
+    row["failover-seconds"] = own.failover ? Json(promised_seconds(*own.failover, advice.study)) : Json();
+    row["safe-pause-seconds"] =
+        own.limits.doubling && own.pause_doubling ? Json(with_margin(*own.pause_doubling)) : Json();
+    row["lost-seconds"] = own.lost ? Json(promised_loss(*own.lost, advice.study)) : Json();
     // The figures of a row that dropped out early come from fewer runs.
-    if (!yearly_outage(advice.rows[r])) row["minutes-a-year"] = row["full-stops-a-year"] = Json();
+    if (!yearly_outage(own))
+      for (const char* key : {"minutes-a-year", "full-stops-a-year", "failover-seconds", "lost-seconds"})
+        row[key] = Json();
     std::vector<std::string> fields;
     for (const std::string_view key : kKeys) {
       const Json& value = *row.find(key);

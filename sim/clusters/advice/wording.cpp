@@ -68,9 +68,9 @@ constexpr Text kRunsSoFar{"The figures cover only the finished runs.",
 constexpr Text kMoreOutage{"{} minutes more outage a year", "{} minutos más de parada al año"},
     kLessOutage{"{} minutes less outage a year", "{} minutos menos de parada al año"},
     kByChance{"{}, which may be chance", "{}, lo que puede deberse al azar"},
-    kSmallGain{"only {}", "solo {}"}, kSameOutage{"no less outage", "no reduce la parada"},
-    kDroppedEarly{"it had no clearly smaller outage in its first runs",
-                  "en sus primeras ejecuciones no redujo la parada con claridad"};
+    kSmallGain{"only {}", "solo {}"}, kSameOutage{"the same outage", "la misma parada"},
+    kDroppedEarly{"its first runs showed no gain, so it got no more",
+                  "sus primeras ejecuciones no mostraron ninguna ventaja, así que no se hicieron más"};
 constexpr Text kFirmness{
     "If each rate may be ten times higher or lower, this setting wins in {0} of the cases{1}.",
     "Si cada frecuencia puede ser diez veces mayor o menor, este ajuste gana en el {0} de los casos{1}."};
@@ -279,16 +279,14 @@ std::vector<std::string> Wording::objections(RowIndex row) const {
     flaw = printable(format(language_, kWarnsOf, own.candidate.warning));
   if (own.candidate.availability == Availability::needs_operator) return {unavailable(own.candidate)};
   if (!own.is_available()) return {unavailable(own.candidate), flaw};
-  if (!flaw.empty() || row == advice_.focus || advice_.finding == Finding::incomplete) return {flaw};
-  if (!own.missed.empty()) return {missed(row)};
+  if (!flaw.empty() || advice_.finding == Finding::incomplete) return {flaw};
+  if (!own.missed.empty() || row == advice_.focus) return {missed(row)};
   if (deciding_check(advice_, row) == Check::restarts)
     return {shown_by(evidence_of(advice_, row, Check::restarts).value())};
   return {outage_clause(row)};
 }
 
 std::string Wording::outage_clause(RowIndex row) const {
-  // A smaller difference would print as 0.0.
-  constexpr double kLeastMinutes = 0.05;
   const auto more = further_outage(advice_.rows[row], focus_);
   if (!more) return format(language_, kDroppedEarly);
   if (std::fabs(more->mean) < kLeastMinutes) return format(language_, kSameOutage);

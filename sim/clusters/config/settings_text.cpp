@@ -54,14 +54,13 @@ void add_facts_of_steps(const Settings& settings, Json& values) {
   // Any other value can name a host.
   for (const KeyNote& note : settings.read)
     if (hocon_duration(note.value) || std::ranges::contains(kSwitchWords, note.value))
-      values["read-values"].add(note.key, note.value);
+      values["read-values"][note.key] = note.value;
   // A change repeats such a key if it would wake up. An unknown one may be the user's own word.
   for (const KeyNote& note : settings.no_effect)
     if (find_akka_key(note.key) != nullptr || std::ranges::contains(kBootstrapKeys, note.key, &AkkaKey::key))
-      values["no-effect"].add(note.key, fmt::to_string(note.origin.line));
+      values["no-effect"][note.key] = fmt::to_string(note.origin.line);
   for (const std::string& kind : settings.manifests.kinds)
-    values["workloads"].add(kind,
-                            settings.manifests.size() ? fmt::to_string(*settings.manifests.size()) : "");
+    values["workloads"][kind] = settings.manifests.size() ? fmt::to_string(*settings.manifests.size()) : "";
 }
 
 constexpr Text kFilesHeading{"Files", "Archivos"};

@@ -300,6 +300,8 @@ class ReviewedAkka final : public ReviewedSystem {
     return in_blocks(lines(to, from));
   }
 
+  bool has_blocks() const override { return true; }
+
   void amend(const Review& review, advice::Page& page) const override {
     const config::Product& product = review.settings.product;
     if (review.fix && !product.has_resolver() && !review.settings.parameters.has_resolver())

@@ -151,8 +151,7 @@ advice::Page::Fix main_fix(const config::Parameters& to, const Review& review, L
   std::string heading = format(language, kAddLines);
   // An edit of the file alone does not reach a running database, and can harm it.
   if (procedure.rollout == config::Rollout::live) heading = format(language, kChangeLive);
-  // Lines of HOCON have whole paths, so they have no effect inside a block.
-  else if (!places.empty() && !from.product.is_erlang() && !from.product.is_database())
+  else if (!places.empty() && system_of(from.product).has_blocks())
     heading = format(language, kMoveToEnd, places_text(places, language));
   else if (!places.empty())
     heading = format(language,

@@ -31,6 +31,8 @@ class ReviewedSystem {
   /// The same for a page. By default they are equal.
   virtual std::vector<std::string> shown_lines(const config::Parameters& to,
                                                const config::Settings& from) const;
+  /// Whether its files nest their keys, so that a line with a whole path acts only outside of all blocks.
+  virtual bool has_blocks() const { return false; }
   /// The steps that make the change on a running cluster.
   config::Procedure procedure(const config::Parameters& to, const config::Settings& from) const;
   /// The fix for one key that the files set at `place`. Nothing if the usual heading suits it.

@@ -112,8 +112,8 @@ TEST_CASE("batch --members keeps results that can be shown, and their commands l
   REQUIRE(batch.code == 0);
   const Ended shown = call({"compare", results, "--details"});
   REQUIRE(shown.code == 0);
-  CHECK(has(shown.out, "Worst value of "));
-  CHECK(has(shown.out, "run '" + kAnswer + "#role-edge.other' --seed "));
+  CHECK(has(shown.out, "keep-oldest"));
+  CHECK(has(shown.out, " '" + kAnswer + "#role-edge.other' --seed "));
   CHECK(call({"run", kAnswer + "#role-edge.other", "--seed", "2"}).code <= 1);
 }
 

@@ -77,7 +77,7 @@ class Studies(unittest.TestCase):
         self.assert_close((row["minutes-a-year"], row["minutes-half-width"]), interval(minutes(runs)))
         more = interval(minus(minutes(runs), minutes(best)))
         self.assert_close((row["minutes-more"], row["minutes-more-half-width"]), more)
-        if row["chosen"]:
+        if runs is best:
             return
         splits = any(run["splits"] for run in runs)
         stops = any(run["stops"] for run in runs if run["fault"] in must_survive)
@@ -94,14 +94,16 @@ class Studies(unittest.TestCase):
                 self.assertEqual("may be chance" in row["why-not"], abs(more[0]) <= more[1], row["why-not"])
 
     def check_reasons(self, study, runs, must_survive):
-        best = next(row for row in study["rows"] if row["chosen"])
+        best = next(row for row in study["rows"] if row["recommended"])
         own = runs[best["label"]]
         self.assertFalse(any(run["splits"] or (run["stops"] and run["fault"] in must_survive) for run in own))
         timeout = best["settings"]["split-brain.stable-after"]
         rivals = [
             row
             for row in study["rows"]
-            if not row["chosen"] and row["availability"] == "available" and row["settings"]["split-brain.stable-after"] == timeout
+            if not row["recommended"]
+            and row["availability"] == "available"
+            and row["settings"]["split-brain.stable-after"] == timeout
         ]
         if not rivals:
             return
@@ -116,7 +118,7 @@ class Studies(unittest.TestCase):
             self.assertEqual(found[3], cheapest["strategy"])
             self.assertEqual("may be chance" in study["price"], price[0] <= price[1])
         else:
-            self.assertLessEqual(price[0], 1e-9, study["price"])
+            self.assertLess(price[0], 0.05, study["price"])
         self.seen["price"] += 1
 
     def check_change(self, folder, flags, timeouts):

@@ -11,7 +11,7 @@ namespace netsplit::advice {
 namespace {
 
 constexpr const char *kFirstStart = "first(singleton.starts)", *kLastStart = "last(singleton.starts)";
-constexpr const char* kFailedVisits = "visits.unanswered";
+constexpr const char* kFailedVisits = "visits.given-up";
 /// The states that the scenarios of a study forbid beside two clusters.
 constexpr std::string_view kTwoSingletons = "double-authority", kTwoEntities = "entity.held-twice";
 
@@ -57,9 +57,13 @@ Ending cell_ending(const RunEnding& ending, const Outcome& outcome, bool is_stra
 }
 
 /// The time in which a stop of the whole cluster would fail as many visits. Unit: seconds.
-double outage_of_visits(const MeasuredRun& run, const Trial& trial) {
+double outage_of_visits(const MeasuredRun& run, const Trial& trial, const Study& study) {
+  // Each member has a client, which makes no visits while that member is down or paused.
+  const FaultKind kind = study.faults[trial.fault].kind;
+  const std::size_t silent = kind == FaultKind::crash || kind == FaultKind::pause ? trial.hit : 0;
+  const std::size_t clients = trial.members - std::min(silent, trial.members - 1);
   return static_cast<double>(run.value(kFailedVisits).value_or(0)) /
-         (kVisitsPerSecond * static_cast<double>(trial.members));
+         (kVisitsPerSecond * static_cast<double>(clients));
 }
 
 template <class P>
@@ -152,7 +156,7 @@ Outcome Akka::outcome(const MeasuredRun& run, const Trial& trial, const Study& s
   const double repair = in_seconds(study.times.repair);
   if (outcome.has_stopped) outcome.outage = in_seconds(study.times.full_restart);
   else if (is_stranded || ending.ends_in(MetricRole::no_holder)) outcome.outage = repair;
-  else if (study.has_sharding) outcome.outage = outage_of_visits(run, trial);
+  else if (study.has_sharding) outcome.outage = outage_of_visits(run, trial, study);
   else if (cuts_off == CutOff::nobody || !trial.hits_oldest) outcome.outage = absent;
   else outcome.outage = std::min(outcome.failover.value_or(kNever), outcome.lasted.value_or(kNever) + absent);
   if (cuts_off == CutOff::all) outcome.outage = std::max(outcome.outage, outcome.lasted.value_or(repair));

@@ -77,7 +77,7 @@ constexpr Text kMoveLease{
 constexpr Text kEntityTwice{"an entity twice", "una entidad duplicada"},
     kEntityRunsTwice{"an entity {2:runs|can run} on two members at once",
                      "una entidad {2:se ejecuta|puede ejecutarse} en dos miembros a la vez"},
-    kSplitFor{"{} for up to {}", "{} durante un máximo de {}"},
+    kSplitFor{"{} for {} in the worst run", "{} durante {} en la peor ejecución"},
     kSplitStays{"{} for good", "{} de forma permanente"};
 constexpr Text kUntestedData{"Other sizes, and your application's data.",
                              "Otros tamaños y los datos de su aplicación."};
@@ -139,7 +139,7 @@ constexpr Terms kAkkaTerms{
 
 constexpr Terms kShardedTerms = [] {
   Terms terms = kAkkaTerms;
-  terms.interrupts = {"{}, but it fails the requests of {}", "{}, pero hace fallar las peticiones de {}"};
+  terms.interrupts = {"{}, but {} of requests can fail", "{}, pero pueden fallar {} de peticiones"};
   terms.minutes_a_year = {"Minutes a year of failed requests", "Minutos al año de peticiones fallidas"};
   terms.untested = {"other sizes and your data", "otros tamaños y sus datos"};
   return terms;

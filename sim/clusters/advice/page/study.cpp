@@ -1,6 +1,7 @@
 #include "sim/clusters/advice/page/study.hpp"
 
 #include <fmt/ranges.h>
+#include <cmath>
 
 #include <algorithm>
 #include <set>
@@ -19,8 +20,8 @@ constexpr Text kIsAvailable{"is available", "está disponible"},
     kAvoidsSplit{"avoids a split brain", "evita un cerebro dividido"},
     kKeepsWrites{"keeps one primary and its writes", "conserva un solo primario y sus escrituras"},
     kOutlivesZone{"survives the loss of any member or zone",
-                  "sobrevive a la pérdida de cualquier miembro o zona"},
-    kOutlivesMember{"survives the loss of any member", "sobrevive a la pérdida de cualquier miembro"},
+                  "sobrevive tanto a la caída de un miembro como a la de una zona"},
+    kOutlivesMember{"survives the loss of any member", "sobrevive a la caída de un miembro, sea cual sea"},
     kOutlivesAll{"survives each fault that it must", "sobrevive a todos los fallos exigidos"},
     kMeetsYourGoal{"meets your goal", "cumple su objetivo"},
     kStaysOne{"stays one cluster when pods restart", "mantiene un solo clúster cuando se reinician los pods"},
@@ -31,12 +32,15 @@ constexpr Text kNoOtherStrategy{"no other strategy", "ninguna otra estrategia"},
     kNoAvailableStrategy{"no other available strategy", "ninguna otra estrategia disponible"},
     kNoOtherSetting{"no other tested setting", "ningún otro ajuste probado"};
 constexpr Text kOnlyItDoes{"{} {}.", "{} {}."},
-    kOnlyItDoesBoth{"{} both {}, and {}.", "{} a la vez {} y {}."},
+    kOnlyItDoesBoth{"{} both {}, and {}.", "{} cumple las dos condiciones: {}, y {}."},
     kOnlyItDoesAll{"{} does all this: it {}, and {}.", "{} lo cumple todo: {} y {}."},
     kOnlyAvailable{"your cluster can use no other of the tested strategies.",
                    "su clúster no puede usar ninguna otra de las estrategias probadas."},
     kLeastOutage{"it passes all checks, and {} that passes them has less outage.",
                  "supera todas las comprobaciones, y {} que las supere tiene menos parada."},
+    kTiesWith{
+        "it passes all checks. {} has the same outage, and is no closer to the defaults.",
+        "supera todas las comprobaciones. {} tiene la misma parada, y no se acerca más a los valores por defecto."},
     kLeadByChance{"Its lead over {} may be chance.", "Su ventaja sobre {} puede deberse al azar."},
     kSavesTooLittle{
         "it passes all checks. {} passes them too, but does not clearly save a tenth of the outage.",
@@ -44,7 +48,8 @@ constexpr Text kOnlyItDoes{"{} {}.", "{} {}."},
 constexpr Text kCostsMinutes{"{} minutes more outage a year than {}",
                              "{} minutos más de parada al año que {}"},
     kPerhapsChance{"{}, which may be chance", "{}, lo que puede deberse al azar"},
-    kCostsNoOutage{"none in outage, because {} has less", "ninguno en parada, porque {} tiene menos"},
+    kCostsNoOutage{"none in outage, because {} has less",
+                   "no cuesta tiempo sin servicio, porque {} tiene menos"},
     kCostsReplica{"each commit waits for a replica", "cada confirmación espera a una réplica"},
     kCostsDisk{"each write also goes to a disk", "cada escritura va también al disco"};
 
@@ -55,7 +60,7 @@ constexpr Text kWhichStrategy{"Which strategy?", "¿Qué estrategia?"},
                    "Las comprobaciones cuentan de izquierda a derecha."},
     kAllWith{"All with {}.", "Siempre con {}."};
 constexpr Text kStrategyHeading{"strategy", "estrategia"}, kSettingHeading{"setting", "ajuste"},
-    kStopsHeading{"stops|a year", "paradas|al año"}, kFailoverHeading{"fail-|over", "|relevo"},
+    kStopsHeading{"stops|a year", "paradas totales|al año"}, kFailoverHeading{"fail-|over", "|relevo"},
     kSafePauseHeading{"safe|pause", "pausa|segura"}, kLostHeading{"lost|writes", "escrit.|perdidas"},
     kUsualTimeouts{"defaults", "por defecto"};
 constexpr Text kNeedsPause{"unsafe: it needs a safe pause of {}",
@@ -66,10 +71,13 @@ constexpr Text kSafePauseTitle{"Longest safe pause", "Pausa segura más larga"},
     kNeededPause{"{} needed: {} plus a margin", "hacen falta {}: {} más un margen"};
 constexpr Text kEqualRuns{
     "Each row had the same {0} {0:run|runs} of {1} {1:fault|faults}.",
-    "Todas las filas tuvieron {0:la misma|las mismas} {0} {0:ejecución|ejecuciones} de {1} {1:fallo|fallos}."},
-    kIntervals{"± is the 95 % interval over {}. A difference compares equal seeds.",
-               "± es el intervalo del 95 % entre {}. Las diferencias comparan semillas iguales."},
+    "Cada fila se probó con {0:la misma|las mismas} {0} {0:ejecución|ejecuciones} de {1} {1:fallo|fallos}."},
+    kIntervals{
+        "± is the 95 % interval over {}. A difference pairs the runs of each seed, so it can be more exact than its rows.",
+        "± es el intervalo del 95 % entre {}. Cada diferencia empareja las ejecuciones de una misma semilla, así que puede ser más precisa que sus filas."},
     kSeedCount{"{} seeds", "{} semillas"}, kSeedFlag{"{} seeds (--seeds)", "{} semillas (--seeds)"},
+    kSafePauseMeans{"A safe pause gives no split brain, but can cost the member.",
+                    "Una pausa segura no causa un cerebro dividido, pero puede costar el miembro."},
     kOneSeedOnly{"One seed gives no interval, so each difference may be chance.",
                  "Una sola semilla no da ningún intervalo, así que toda diferencia puede deberse al azar."};
 
@@ -245,7 +253,13 @@ class StudyMaker {
            study_.seeds > 1
                ? words_(kIntervals,
                         words_(study_.names.is_command_line() ? kSeedFlag : kSeedCount, study_.seeds))
-               : words_(kOneSeedOnly)});
+               : words_(kOneSeedOnly),
+           view_.needed ? words_(kSafePauseMeans) : ""});
+  }
+
+  /// For a sentence.
+  std::string name_of(const StudyTable::Row& row) const {
+    return view_.strategies.rows.empty() ? words_.difference(row.index) : row.name;
   }
 
   std::string no_other() const {
@@ -260,10 +274,12 @@ class StudyMaker {
     std::erase_if(passing, [](const StudyTable::Row* row) { return row->is_rejected; });
     if (passing.empty()) return why_all_fail();
     const StudyTable::Row& next = cheapest(passing);
-    if (next.minutes < focus_.minutes_a_year) return words_(kSavesTooLittle, next.name);
+    if (std::fabs(next.minutes - focus_.minutes_a_year) < kLeastMinutes)
+      return words_(kTiesWith, name_of(next));
+    if (next.minutes < focus_.minutes_a_year) return words_(kSavesTooLittle, name_of(next));
     const auto lead = further_outage(advice_.rows[next.index], focus_);
     return as_paragraph({words_(kLeastOutage, no_other()),
-                         !lead || may_be_chance(*lead) ? words_(kLeadByChance, next.name) : ""});
+                         !lead || may_be_chance(*lead) ? words_(kLeadByChance, name_of(next)) : ""});
   }
 
   /// Each rival fails one of the named checks.
@@ -287,8 +303,8 @@ class StudyMaker {
     const StudyTable::Row& rival = cheapest(rivals_);
     const auto more = further_outage(focus_, advice_.rows[rival.index]);
     std::string outage = words_(kCostsNoOutage, no_other());
-    if (more && rival.minutes < focus_.minutes_a_year) {
-      outage = words_(kCostsMinutes, words_.amount(more->mean, *more), rival.name);
+    if (more && more->mean >= kLeastMinutes) {
+      outage = words_(kCostsMinutes, words_.amount(more->mean, *more), name_of(rival));
       if (may_be_chance(*more)) outage = words_(kPerhapsChance, outage);
     }
     const Subject& subject = subject_of(study_.system);

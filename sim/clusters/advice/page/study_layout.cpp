@@ -19,7 +19,7 @@ using clusters::html_text;
 using clusters::with_class;
 
 // A bar divides a heading into the two lines of a terminal.
-constexpr Text kOutageHeading{"outage,|min a year", "parada,|min al año"},
+constexpr Text kOutageHeading{"outage,|min a year", "sin servicio,|min al año"},
     kWhyNotHeading{"why not", "por qué no"}, kPassesCheck{"yes", "sí"},
     kWithInterval{"{}, with its 95\u00a0% interval", "{}, con su intervalo del 95\u00a0%"},
     kAboutIntervals{"Intervals cover the seeds, not the rates.",
@@ -54,7 +54,8 @@ std::string table_text(const StudyTable& table, Language language) {
   std::vector<std::string> reasons{"", format(language, kWhyNotHeading)};
   for (const StudyTable::Row& row : table.rows) {
     rows.push_back(
-        {(row.is_chosen ? "> " : "  ") + shorten(printable(row.name), kLongestName), outage_of(row)});
+        {(row.is_chosen && !row.is_rejected ? "> " : "  ") + shorten(printable(row.name), kLongestName),
+         outage_of(row)});
     rows.back().append_range(row.figures);
     reasons.push_back(printable(row.why_not));
   }
@@ -102,7 +103,7 @@ std::string table_html(const StudyTable& table, Language language) {
                           html_element("b", row.outage) + " " + with_class("span", "dim", row.interval)) +
              with_class("td", "whisker", whisker_picture(table, row));
     for (const std::string& figure : row.figures) cells += with_class("td", "number", html_text(figure));
-    body += html_element(row.is_chosen ? R"(tr class="winner")" : "tr", cells);
+    body += html_element(row.is_chosen && !row.is_rejected ? R"(tr class="winner")" : "tr", cells);
   }
   const std::string foot =
       html_element(fmt::format(R"(td class="dim" colspan="{}")", table.checks.size() + 2),
@@ -158,7 +159,7 @@ Json study_panel(const StudyTable& table, Language language) {
 }
 
 batch::Grid study_grid(const StudyTable& table, Language language) {
-  constexpr Text kChosenRow{"chosen", "elegido"};
+  constexpr Text kChosenRow{"recommended", "se recomienda"};
   batch::Grid grid;
   grid.headings = {table.name_heading, one_line(format(language, kOutageHeading))};
   for (const std::string& heading : table.headings) grid.headings.push_back(one_line(heading));
