@@ -164,10 +164,16 @@ std::vector<std::string> directed_keys(const StoredBatch& own, const StoredBatch
     for (const MeasureEntry& entry : prepared.measures)
       if (harm_of(entry) != Harm::none || entry.meaning.kind == MeasureKind::up_in_group) add(entry.name);
   }
-  for (const MeasureEntry& entry : own.prepared.measures)
-    if (repeats_lost_writes(entry, own.prepared, own.store) &&
-        repeats_lost_writes(entry, other.prepared, other.store))
-      std::erase(keys, entry.name);
+  // A run that ends split has discarded no write yet, so only the missing writes show its loss.
+  const MeasureEntry *const missing = with_role(own.prepared.measures, MetricRole::missing_writes),
+                            *const discarded = with_role(own.prepared.measures, MetricRole::lost_writes);
+  const auto has_missing = [&](const StoredBatch& batch) {
+    return batch.prepared.measure_by_name.contains(missing->name) &&
+           std::ranges::any_of(batch.store.measured(missing->name),
+                               [](const StoredValue& run) { return run.value > 0; });
+  };
+  if (missing != nullptr && discarded != nullptr && (has_missing(own) || has_missing(other)))
+    std::erase(keys, discarded->name);
   add("as-stated");
   add(std::string(kUsualCost));
   return keys;

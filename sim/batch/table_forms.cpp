@@ -131,12 +131,12 @@ std::string to_markdown(const Grid& grid) {
     text += " " + markdown_cell(printable(grid.headings[c])) + " |";
     rule += c < grid.labels ? "---|" : "--:|";
   }
-  text += "  |\n" + rule + "---|\n";
+  text += grid.marks.empty() ? "\n" + rule + "\n" : "  |\n" + rule + "---|\n";
   for (std::size_t r = 0; r < grid.cells.size(); ++r) {
     text += "|";
     for (std::size_t c = 0; c < grid.cells[r].size(); ++c)
       text += " " + markdown_cell(printable(grid.signed_cell(r, c))) + " |";
-    text += " " + grid.marks[r] + " |\n";
+    text += grid.marks.empty() ? "\n" : " " + grid.marks[r] + " |\n";
   }
   return text;
 }
@@ -153,7 +153,7 @@ std::string to_latex(const Grid& grid) {
   };
   line(grid.headings, "");
   text += "\\hline\n";
-  for (std::size_t r = 0; r < grid.cells.size(); ++r) line(grid.cells[r], grid.marks[r]);
+  for (std::size_t r = 0; r < grid.cells.size(); ++r) line(grid.cells[r], has_marks ? grid.marks[r] : "");
   return text + "\\hline\n\\end{tabular}\n";
 }
 

@@ -43,6 +43,7 @@ constexpr Text kAfterChange{
     "Tras el cambio, {0} {0:fallo acaba|fallos acaban} mejor, {1} {1:acaba|acaban} peor y {2} no {2:muestra|muestran} diferencias."};
 constexpr Text kChangedList{"Changed: {}.", "Ha cambiado: {}."},
     kNothingChanged{"nothing in the plan", "nada en el plan"}, kSameList{"The same: {}.", "Sigue igual: {}."},
+    kNoLongerRun{"Only {} has: {}. That fails --strict.", "Solo {} tiene: {}. Eso hace fallar --strict."},
     kOnlyInFile{"Only {} has: {}.", "Solo {} tiene: {}."};
 constexpr Text kShiftHeadings[] = {{"measure", "medida"},
                                    {"before", "antes"},
@@ -148,7 +149,7 @@ class BeforeAfter {
       paragraph(format(language_, kChangedList,
                        plans_.changed.empty() ? format(language_, kNothingChanged) : listed(plans_.changed)));
     if (!plans_.same.empty()) paragraph(format(language_, kSameList, listed(plans_.same)));
-    if (!only_before_.empty()) paragraph(format(language_, kOnlyInFile, before_.path, listed(only_before_)));
+    if (!only_before_.empty()) paragraph(format(language_, kNoLongerRun, before_.path, listed(only_before_)));
     if (!only_after_.empty()) paragraph(format(language_, kOnlyInFile, after_.path, listed(only_after_)));
     if (!any_shift([](const batch::Shift&) { return true; })) return page.text();
     page.line("");
@@ -249,6 +250,21 @@ class BeforeAfter {
             verdict};
   }
 
+  /// If some measures are better and others worse, it names the one that decides.
+  std::string title_of(const batch::Change& change) const {
+    constexpr Text kDecidedBy{"{} (decided by: {})", "{} (decide: {})"};
+    const auto has = [&](Direction direction) {
+      return std::ranges::contains(change.shifts, direction, &batch::Shift::direction);
+    };
+    const auto decides = [&](const batch::Shift& shift) {
+      return shift.direction == change.direction && shift.gravity == change.gravity;
+    };
+    if (change.direction == Direction::same || !has(Direction::better) || !has(Direction::worse))
+      return change.title;
+    return format(language_, kDecidedBy, change.title,
+                  std::ranges::find_if(change.shifts, decides)->column.heading);
+  }
+
   void add_table(bool is_whole, TextPage& page) const {
     constexpr std::ptrdiff_t kMostWithoutDifference = 5;
     const bool lists_all = is_whole || count(Direction::same) <= kMostWithoutDifference;
@@ -276,7 +292,7 @@ class BeforeAfter {
       if (is_first && !is_listed(change))
         page.line("  " + format(language_, kUnlistedFaults, count(change.direction)));
       if (!is_listed(change)) continue;
-      page.wrapped("  " + printable(change.title), 2);
+      page.wrapped("  " + printable(title_of(change)), 2);
       for (std::size_t s = 0; s < change.shifts.size(); ++s) add_row();
     }
   }

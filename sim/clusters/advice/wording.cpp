@@ -93,9 +93,6 @@ constexpr Text kUntestedTimes{"Other values of {}", "Otros valores de {}"};
 constexpr Text kEffort{"{0} {0:fault|faults}, {1} runs.", "{0} {0:fallo|fallos}, {1} ejecuciones."};
 constexpr Text kPartEffort{"{0} {0:fault|faults}, only {1} of {2} runs.",
                            "{0} {0:fallo|fallos}, solo {1} de {2} ejecuciones."};
-constexpr Text kFormerSplits{
-    "No recommendation. These results lack the failover times, the rates, and faults such as lasting partitions, a second crash and rollouts. For advice, run review --members.",
-    "No hay recomendación. A estos resultados les faltan los tiempos de relevo, las frecuencias y fallos como las particiones duraderas, una segunda caída o los despliegues. Para obtener un consejo, ejecute review --members."};
 
 const Terms& terms_of(const Advice& advice) { return terms_of(advice.study); }
 
@@ -170,6 +167,15 @@ std::string Wording::setting(const Candidate& candidate) const {
 }
 
 std::string Wording::headline() const {
+  constexpr Text kNoneAvailablePasses{
+      "no setting that your cluster can use passes the checks",
+      "ningún ajuste de los que puede usar su clúster supera las comprobaciones"};
+  const auto would_pass = [](const Assessment& row) {
+    return !row.is_available() && row.passes() && row.has_cost;
+  };
+  if (advice_.finding != Finding::incomplete && !focus_.passes() && focus_.is_available() &&
+      std::ranges::any_of(advice_.rows, would_pass))
+    return format(language_, kNoWinner, kNoneAvailablePasses);
   switch (advice_.finding) {
     case Finding::recommended: break;
     case Finding::incomplete: return format(language_, kNoWinner, kLacksRuns);
@@ -422,21 +428,6 @@ std::string Wording::effort() const {
     return format(language_, kEffort, advice_.study.faults.size(), advice_.runs + advice_.search_runs);
   return format(language_, advice_.runs < advice_.planned ? kPartEffort : kEffort,
                 advice_.study.faults.size(), advice_.runs, advice_.planned);
-}
-
-std::optional<UserText> answer_to_former_splits(const batch::Prepared& prepared) {
-  if (prepared.version != "0.1.0" || with_role(prepared.measures, MetricRole::decided) == nullptr) return {};
-  // The last step of a fixed split has the name of its scenario.
-  const auto is_fixed_split = [](const batch::ScenarioEntry& scenario) {
-    const Json* const steps = scenario.tree.find("timeline");
-    const Json* const name = steps != nullptr && steps->is_array() && !steps->items().empty()
-                                 ? steps->items().back().find("name")
-                                 : nullptr;
-    return name != nullptr && *name == Json(scenario.name) &&
-           scenario.tree.at("/nodes/west/near") != nullptr && scenario.tree.find("bookmarks") == nullptr;
-  };
-  if (prepared.scenarios.size() < 2 || !std::ranges::all_of(prepared.scenarios, is_fixed_split)) return {};
-  return say(kFormerSplits);
 }
 
 }  // namespace netsplit::advice

@@ -167,8 +167,4 @@ std::string as_sentences(const std::vector<std::string>& clauses);
 /// Joins the sentences that are not empty.
 std::string as_paragraph(const std::vector<std::string>& sentences);
 
-/// Returns the answer for results of version 0.1.0 that ran the fixed splits of a cluster. They lack what
-/// the rule needs. Nothing for any other batch.
-std::optional<UserText> answer_to_former_splits(const batch::Prepared& prepared);
-
 }  // namespace netsplit::advice

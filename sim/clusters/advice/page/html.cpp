@@ -30,8 +30,7 @@ std::string column_name(const Page::Column& column) {
   return html_element("b", html_text(column.role)) + html_element("small", html_text(column.setting));
 }
 
-/// The lines, and a button that copies them. If the browser refuses that, the button says so, and hidden
-/// lines appear.
+/// The lines, and a button that copies them. A failed copy changes the button's label and shows the lines.
 std::string block_of(const std::vector<std::string>& lines, Language language,
                      std::string_view opening = "pre", const Text& label = kCopyLines) {
   constexpr std::string_view kCopy =

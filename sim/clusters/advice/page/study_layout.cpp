@@ -148,7 +148,7 @@ Json study_panel(const StudyTable& table, Language language) {
     const StudyTable::Row& row = table.rows[r];
     Json line{{"title", row.name}};
     for (std::size_t c = 1; c < grid.headings.size(); ++c) {
-      const bool is_flaw = row.is_rejected && c + 1 == grid.headings.size();
+      const bool is_flaw = row.is_rejected && c == 1;
       const Rank rank = is_flaw ? Rank::unsafe : row.is_chosen ? Rank::recovered : Rank::unharmed;
       line["cells"].push(
           {{"rank", static_cast<int>(rank)}, {"text", grid.cells[r][c]}, {"plain", rank != Rank::recovered}});
@@ -159,16 +159,16 @@ Json study_panel(const StudyTable& table, Language language) {
 }
 
 batch::Grid study_grid(const StudyTable& table, Language language) {
-  constexpr Text kChosenRow{"recommended", "se recomienda"};
-  batch::Grid grid;
-  grid.headings = {table.name_heading, one_line(format(language, kOutageHeading))};
+  constexpr Text kChosenRow{"the best", "la mejor opción"};
+  constexpr Text kVerdictHeading{"verdict", "veredicto"};
+  batch::Grid grid{.headings = {table.name_heading, format(language, kVerdictHeading),
+                                one_line(format(language, kOutageHeading))},
+                   .labels = 2};
   for (const std::string& heading : table.headings) grid.headings.push_back(one_line(heading));
-  grid.headings.push_back(format(language, kWhyNotHeading));
   for (const StudyTable::Row& row : table.rows) {
-    std::vector<std::string>& cells = grid.cells.emplace_back(std::vector{row.name, outage_of(row)});
-    cells.append_range(row.figures);
-    cells.push_back(row.why_not);
-    grid.marks.push_back(row.is_chosen && !row.is_rejected ? format(language, kChosenRow) : "");
+    const std::string verdict =
+        row.is_chosen && !row.is_rejected ? format(language, kChosenRow) : row.why_not;
+    grid.cells.emplace_back(std::vector{row.name, verdict, outage_of(row)}).append_range(row.figures);
   }
   return grid;
 }
