@@ -343,6 +343,7 @@ std::vector<config::Parameters> database_changes(const Values& own, const Study&
   std::ranges::stable_sort(all, {},
                            [&](const Values& one) { return config::database_changes_to(one, own).size(); });
   std::vector<config::Parameters> changes;
+  changes.reserve(all.size());
   for (Values& one : all) changes.push_back({.values = std::move(one)});
   return changes;
 }

@@ -61,7 +61,7 @@ class PageHtml {
   explicit PageHtml(const Page& page) : page_(page) {}
 
   std::string body() const {
-    std::string html = page_.is_study ? study() : review();
+    const std::string html = page_.is_study ? study() : review();
     std::string folds;
     for (const Page::Fix& fix : page_.remedy_fixes)
       folds += html_element("details", html_element("summary", html_text(fix.heading)) +

@@ -74,7 +74,7 @@ std::string table_text(const StudyTable& table, Language language) {
     if (reasons[r].empty()) end_line();
     else
       for (const std::string& part : lines_within(reasons[r], kPageWidth - indent)) {
-        line = pad_right(line, indent) + part;
+        line = pad_right(line, indent).append(part);
         end_line();
       }
   }
