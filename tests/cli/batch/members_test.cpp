@@ -113,7 +113,7 @@ TEST_CASE("batch --members keeps results that can be shown, and their commands l
   const Ended shown = call({"compare", results, "--details"});
   REQUIRE(shown.code == 0);
   CHECK(has(shown.out, "keep-oldest"));
-  CHECK(has(shown.out, " '" + kAnswer + "#role-edge.other' --seed "));
+  CHECK(has(shown.out, " '" + kAnswer + "#safety-pause.oldest' --seed "));
   CHECK(call({"run", kAnswer + "#role-edge.other", "--seed", "2"}).code <= 1);
 }
 

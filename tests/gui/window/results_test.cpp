@@ -228,7 +228,7 @@ TEST_CASE("the advice for a cluster opens with its matrix, and a click on a cell
   CHECK(w.desk.is_playing());
   QTest::keyClick(&matrix, Qt::Key_Down);
   QTest::keyClick(&matrix, Qt::Key_Return);
-  CHECK(w.desk.blueprint()->scenario.name == "member-cut.oldest");
+  CHECK(w.desk.blueprint()->scenario.name == "safety-pause.oldest");
   w.desk.play(false);
   REQUIRE(QTest::qWaitFor([&] { return w.desk.is_settled(); }, netsplit::tests::kHangMs));
   CHECK(w.desk.recording()->fingerprint ==
