@@ -30,7 +30,7 @@ TEST_CASE("review --members shows who they are, what is done to them, and a matr
   const Ended ended = call({"review", "--members", kAnswer, "--splits", "role-edge,crash", "--strategies",
                             "all", "--seeds", "1..1", "-q", "--details"});
   INFO(ended.err);
-  CHECK(ended.code == 1);
+  CHECK(ended.code == 0);
   CHECK(begins(ended.out,
                "5 members: a b c d e. Oldest: a. Lowest address: a.\nroles  core a..c · edge d, e\n"));
   CHECK(has(unwrapped(ended.out), "role-edge"));
